@@ -111,7 +111,7 @@ export interface Redelivery extends TopicPartition {
   /**
    * Why the first member could not commit them.
    * - `left`, `stopped`: it sent LeaveGroup, or ended in another way that a clean shutdown can too.
-   * - `rejoined`: it sent LeaveGroup and joined again, and so had not left in order to shut down.
+   * - `rejoined`: it sent LeaveGroup after about its maximum poll interval, and joined again.
    * - `removed`, `crashed`: the coordinator removed it, while it was connected or after it had disconnected.
    * - `rejected`, `rebalanced`: its commit failed with `error`, because it was no longer a member or because of a rebalance.
    */

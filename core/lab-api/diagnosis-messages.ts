@@ -161,6 +161,8 @@ export const diagnosisMessage = defineMessages({
     '{client} disconnected without committing them or leaving the group, and the coordinator removed it when its session timed out.',
   'diagnosis.redelivery.crashed.advice':
     'The likely cause is that the program was killed, or ended without leaving its group. Any records that it had already processed are processed again, so make it safe to process a record twice.',
+  'diagnosis.redelivery.committed':
+    'It had committed offset {offset}, and a group resumes with the record at its committed offset.',
   'diagnosis.redelivery.earlier': 'Earlier, the group also received these offsets again: {offsets}.',
   'diagnosis.redelivery.rebalanced.advice':
     'A rebalance can also reject the commit of a correct consumer. Any records that the consumer had already processed are processed again.',

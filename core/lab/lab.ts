@@ -174,8 +174,8 @@ export class Lab implements LabContext {
   readonly bus: EventBus;
   readonly journal: Journal;
   /** Heartbeats and empty fetches, which would otherwise fill the timeline and evict the journal's events. */
-  readonly #tracker: InstanceTracker;
   readonly #idleJournal: Journal;
+  readonly #tracker: InstanceTracker;
   readonly frames: FrameStore;
   readonly topicResolver: TopicNameResolver;
   /** The user's faults. They apply to sandbox and external clients only. */

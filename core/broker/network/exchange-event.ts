@@ -97,6 +97,7 @@ export function toExchangeEvent(
     groupId: (request['groupId'] as string | undefined) || undefined,
     memberId: ((request['memberId'] || response?.['memberId']) as string | undefined) || undefined,
     memberEpoch: request['memberEpoch'] as number | undefined,
+    rebalanceTimeoutMs: request['rebalanceTimeoutMs'] as number | undefined,
     closesSession: (api === Fetch && closesFetchSession(request)) || undefined,
     software: software ? `${software} ${request['clientSoftwareVersion']}` : undefined,
     ...describeResult(exchange, topics),

@@ -136,6 +136,8 @@ function describeRedelivery(latest: Redelivery, earlier: readonly Redelivery[]) 
     diagnosisMessage('diagnosis.redelivery', params),
     diagnosisMessage(`diagnosis.redelivery.${isBehind ? 'behind' : how}`, params),
   ];
+  if (isSameCommit(latest) && !isBehind)
+    sentences.push(diagnosisMessage('diagnosis.redelivery.committed', params));
   const ranges = [latest, ...earlier.toReversed()].map(({ fromOffset: from, toOffset: to }) =>
     to - from > 1 ? `${from}–${to - 1}` : `${from}`,
   );

@@ -4,6 +4,8 @@ import type { ObservedLab } from '../sources/lab-state.ts';
 
 /** Kafka recommends a heartbeat interval of at most a third of the session timeout. */
 const SILENT_SESSION_SHARE = 0.4;
+/** The usual heartbeat intervals, 3 s and an idle KafkaJS's 5 s, stay the same when a program shortens its session timeout. */
+const CONNECTED_GRACE_MS_MIN = 6_000;
 /** After a broker has started, a running client reconnects and sends a heartbeat within this time. */
 const RECONNECT_MS = 6_000;
 
@@ -35,5 +37,8 @@ export function findSilentMembers(
 function getGraceMs({ clients, externalClients, processes }: History, id: string, timeoutMs: number): number {
   const [own, external] = [processes.find(id), externalClients.find(id)];
   if (external?.hasLeft || clients.hasEnded(id, Infinity) || own?.change?.state === 'paused') return 0;
-  return Math.min(timeoutMs * SILENT_SESSION_SHARE, own || external?.isConnected ? Infinity : RECONNECT_MS);
+  const graceMs = timeoutMs * SILENT_SESSION_SHARE;
+  return own || external?.isConnected
+    ? Math.max(graceMs, CONNECTED_GRACE_MS_MIN)
+    : Math.min(graceMs, RECONNECT_MS);
 }

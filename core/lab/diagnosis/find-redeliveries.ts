@@ -30,6 +30,8 @@ interface Member {
   acceptedSeq?: Seq;
   left?: Stamp & { readonly connection: number };
   hasRejoined?: boolean;
+  /** Undefined in a recording of version 0.9.0 or earlier. */
+  pollIntervalMs?: number | undefined;
   /** True if it ended a fetch session, which a process that is killed cannot do. */
   hasClosed?: boolean;
   expired?: Stamp;
@@ -95,10 +97,11 @@ function toRedelivery(
     each.fromOffset <= lastOffset &&
     each.toOffset > uncommitted;
   const again = all.find(isRepeat);
-  const ending = again && findEnding(history, read, again.request);
-  if (!again || !ending) return undefined;
+  if (again === undefined) return undefined;
   const fromOffset = Math.max(uncommitted, again.fromOffset);
   const fetch = read.fetches.find(({ toOffset }) => toOffset > fromOffset) as Stamp;
+  const ending = findEnding(history, read, { fetch, again: again.request });
+  if (ending === undefined) return undefined;
   return {
     topic,
     partition,
@@ -120,7 +123,7 @@ function toRedelivery(
 function findEnding(
   history: History,
   { member, request, rejection }: Read,
-  again: Stamp,
+  { fetch, again }: Readonly<Record<'fetch' | 'again', Stamp>>,
 ): Ending | undefined {
   const { processId, groupId = '', memberId, left, expired, unknown } = member;
   const listMembers = (at: Seq) => history.cluster.groups.get(groupId, at)?.members;
@@ -136,7 +139,9 @@ function findEnding(
     return { ending: isStatic || member.hasClosed ? 'stopped' : 'crashed', atMs: expired.atMs };
   }
   const hasLeft = left && isBy(left, again.seq);
-  if (hasLeft && member.hasRejoined) return { ending: 'rejoined', atMs: left.atMs };
+  // A program also leaves and joins again to change its subscription. The poll interval begins somewhat before the fetch completes.
+  const wasSlow = hasLeft && left.atMs - fetch.atMs >= (member.pollIntervalMs ?? 0) / 2;
+  if (wasSlow && member.hasRejoined) return { ending: 'rejoined', atMs: left.atMs };
   const isGone = memberId && listMembers(again.seq)?.every((each) => each.memberId !== memberId);
   if (unknown && (isGone || isBy(unknown, again.seq))) return { ending: 'removed', atMs: unknown.atMs };
   if (rejection) return { ending: 'rebalanced', ...rejection };
@@ -258,11 +263,13 @@ class Reads {
     if (ROLE_BY_API.get(api) !== 'consumer' || !groupId) return;
     // A new consumer in the same OS process can be taken for the old one while that is closing, but it has its own connection.
     if (isJoin && member.left?.connection === connection) member.hasRejoined = true;
+    const pollIntervalMs = isJoin ? completion.rebalanceTimeoutMs : member.pollIntervalMs;
+    member.pollIntervalMs ??= pollIntervalMs;
     if (error === 'NONE') member.acceptedSeq = seq;
     if (error === 'UNKNOWN_MEMBER_ID' && !member.left) member.unknown ??= { seq, atMs };
     if (member.groupId === undefined) Object.assign(member, { groupId, memberId });
     else if (error === 'NONE' && memberId && (memberId !== member.memberId || memberEpoch === 0))
-      this.#members.set(member.processId, { processId: member.processId, groupId, memberId });
+      this.#members.set(member.processId, { processId: member.processId, groupId, memberId, pollIntervalMs });
     if (api !== 'OffsetCommit' || ![...REMOVAL_ERRORS, ...REBALANCE_ERRORS].includes(error)) return;
     for (const partition of partitions.flatMap((name) => parsePartitionName(name) ?? [])) {
       const read = this.#findRead(partition, seq, (each) => each === member);

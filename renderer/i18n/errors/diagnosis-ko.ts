@@ -161,6 +161,8 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '{client} 컨슈머는 오프셋을 커밋하지도 그룹을 떠나지도 않은 채 연결이 끊겼고, 세션이 만료되자 코디네이터가 그룹에서 제거했습니다.',
   'diagnosis.redelivery.crashed.advice':
     '프로그램이 강제 종료되었거나 그룹을 떠나지 않고 끝났을 가능성이 큽니다. 이미 처리한 레코드도 다시 처리되므로, 같은 레코드를 두 번 처리해도 안전하게 만드세요.',
+  'diagnosis.redelivery.committed':
+    '커밋한 오프셋은 {offset}이며, 그룹은 커밋된 오프셋에 있는 레코드부터 다시 읽습니다.',
   'diagnosis.redelivery.earlier': '그 전에도 이 그룹은 다음 오프셋을 다시 받았습니다: {offsets}.',
   'diagnosis.redelivery.rebalanced.advice':
     '리밸런스 중에는 올바른 컨슈머의 커밋도 거부될 수 있습니다. 이 레코드 중 이미 처리한 것은 다시 처리됩니다.',

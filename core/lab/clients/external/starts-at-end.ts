@@ -11,7 +11,7 @@ const LOOKUPS_MAX = 1_000;
 
 /**
  * Publishes `client.startedAtEnd`. No request carries `auto.offset.reset`, and programs also look up the latest offset to measure their
- * lag. The evidence is therefore that lookup, followed by an empty fetch of a consumer that has never received a record. It needs an
+ * lag. The evidence is therefore that lookup, followed by an empty fetch of a group member that has never received a record. It needs an
  * event of its own, because a recording keeps empty fetches only briefly.
  */
 export function reportStartsAtEnd(bus: EventBus, history: History): Cancel {
@@ -28,9 +28,12 @@ export function reportStartsAtEnd(bus: EventBus, history: History): Cancel {
       const lookup = lookups.get(`${name} ${data.clientId}`);
       if (lookup === undefined) return [];
       const { seq: lookupSeq, ...start } = lookup;
+      // An earlier run can have made the lookup. Only a member's group shows whether it had a committed offset.
+      const groupId = history.externalClients.find(id, lookupSeq)?.groupId;
+      if (!groupId) return [];
       // A Java consumer soon commits the offset at which it started.
       const wasCommitted = history.cluster.groups
-        .get(client.groupId ?? '', lookupSeq)
+        .get(groupId, lookupSeq)
         ?.partitions.some((each) => isSamePartition(each, start) && each.committedOffset !== null);
       const { logStartOffset = Infinity } = history.cluster.findPartition(start) ?? {};
       return !wasCommitted && logStartOffset < start.offset ? start : [];

@@ -56,11 +56,18 @@ function findGroupWait(
   // A static member learns its member ID only when it has joined. Until then it has no topics, unlike a consumer that calls assign().
   if (own === undefined && !(isHeld && history.externalClients.find(id, at)?.topics.length === 0))
     return undefined;
-  const awaited = silent.findLast(({ assignment }) => isHeld || assignment?.length);
+  const ownTopics = own?.assignment?.map(({ topic }) => topic) ?? [];
+  // A member that has partitions waits only for those of its own topics, and only if their owner has stopped.
+  const canTakeOver = ({ assignment, processId }: (typeof silent)[number]) =>
+    ownTopics.length === 0
+      ? Boolean(assignment?.length)
+      : (!isAlive(position, processId) || isPaused(position, processId)) &&
+        assignment?.some(({ topic }) => ownTopics.includes(topic));
+  const awaited = silent.findLast((member) => isHeld || canTakeOver(member));
   if (awaited === undefined)
     return state === 'Stable' && own?.assignment?.length === 0 ? findSurplus(position, group) : undefined;
   const { processId, card, instanceId, assignment, timeoutMs, expiresAtMs } = awaited;
-  const [owned] = assignment ?? [];
+  const owned = assignment?.find(({ topic }) => ownTopics.includes(topic)) ?? assignment?.[0];
   const isGone = !isAlive(position, processId);
   // A static member does not leave when it closes. Under KIP-848, it cannot return before its session has ended.
   const advice = instanceId === null ? 'close' : type === 'classic' ? 'restart' : 'none';

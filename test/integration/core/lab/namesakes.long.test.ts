@@ -100,6 +100,8 @@ describe('Doctor', () => {
     for (const isAdvised of [false, false, true]) {
       const run = await receive();
       expect((await diagnose()).some((text) => text.includes('plus 1'))).toBe(isAdvised);
+      if (!isAdvised)
+        expect((await diagnose()).every((text) => text.includes('had committed offset 2'))).toBe(true);
       await run.commit(2);
       await run.close();
     }
@@ -181,25 +183,32 @@ describe('Doctor', () => {
     expect(await diagnose()).toEqual(matching(/^info: .* REBALANCE_IN_PROGRESS\. A rebalance can also/));
   });
 
-  it('warns of a member that leaves and joins again with one member ID, as under group.protocol=consumer', async () => {
-    const { write, receive, diagnose, sim, lab } = await start();
-    await write(1);
-    // The scripted requests do not look for the coordinator, which would create its topic.
-    await receive({ 'client.id': 'audit', 'group.id': 'audit' });
-    const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'client.id': 'app' };
-    const driver = new AdminDriver({ platform: lab.platform, config });
-    const member = { groupId: 'billing', memberId: 'desk', rebalanceTimeoutMs: 6_000, topicPartitions: [] };
-    const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000 }];
-    for (const memberEpoch of [0, -1, 0]) {
-      const body = { ...member, memberEpoch, subscribedTopicNames: ['pay'] };
-      await sim.settle(driver.requestAny({ api: ConsumerGroupHeartbeat, body }));
-      if (memberEpoch < 0) continue;
-      const fetch = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: 'pay', partitions }] };
-      await sim.settle(driver.requestAny({ api: Fetch, body: fetch, versions: { max: 12 } }));
-    }
-    driver.close();
-    expect(await diagnose()).toEqual(matching(/^warning: app \(B\) .* joined again.* poll interval/));
-  });
+  it.each([
+    { heldMs: 6_000, expected: /^warning: app \(B\) .* joined again.* poll interval/ },
+    { heldMs: 1_000, expected: /^info: app \(B\) .* left the group/ },
+  ])(
+    'judges a member that leaves after $heldMs of 6,000 ms, and joins again with its member ID',
+    async ({ heldMs, expected }) => {
+      const { write, receive, diagnose, sim, lab, wait } = await start();
+      await write(1);
+      // The scripted requests do not look for the coordinator, which would create its topic.
+      await receive({ 'client.id': 'audit', 'group.id': 'audit' });
+      const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'client.id': 'app' };
+      const driver = new AdminDriver({ platform: lab.platform, config });
+      const member = { groupId: 'billing', memberId: 'desk', rebalanceTimeoutMs: 6_000, topicPartitions: [] };
+      const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000 }];
+      for (const memberEpoch of [0, -1, 0]) {
+        if (memberEpoch < 0) await wait(heldMs);
+        const body = { ...member, memberEpoch, subscribedTopicNames: ['pay'] };
+        await sim.settle(driver.requestAny({ api: ConsumerGroupHeartbeat, body }));
+        if (memberEpoch < 0) continue;
+        const fetch = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: 'pay', partitions }] };
+        await sim.settle(driver.requestAny({ api: Fetch, body: fetch, versions: { max: 12 } }));
+      }
+      driver.close();
+      expect(await diagnose()).toEqual(matching(expected));
+    },
+  );
 
   it('keeps a warning when its consumer returns and commits without fetching', async () => {
     const { write, receive, diagnose, sim } = await start();

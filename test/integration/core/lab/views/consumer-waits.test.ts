@@ -26,11 +26,11 @@ async function start() {
       await wait(1);
     },
     /** Starts a program that keeps polling, and gives it time to join. */
-    async consume(config: Config = {}) {
+    async consume(config: Config = {}, topic = 'news') {
       const program = launch();
       const consumer = program.createConsumer(config);
       let isRunning = true;
-      consumer.subscribe(['news']);
+      consumer.subscribe([topic]);
       const polling = (async () => {
         while (isRunning) await consumer.poll(200);
       })().catch(() => undefined);
@@ -86,6 +86,8 @@ it('blames neither a member that closed, nor one with rare heartbeats', async ()
   lab.bus.subscribe(({ type }) => types.add(type));
   await (await consume()).close();
   await consume({ 'heartbeat.interval.ms': '15000' });
+  await consume({ 'group.id': 'hasty', 'session.timeout.ms': '6000', 'heartbeat.interval.ms': '3000' });
+  await consume({ 'group.id': 'idle', 'session.timeout.ms': '10000', 'heartbeat.interval.ms': '5000' });
   await wait(60);
   expect(await read()).toEqual(['none']);
   expect(types).not.toContain('group.silenceChanged');
@@ -108,6 +110,25 @@ it('explains a start at the end until a record arrives, and not to a consumer th
   expect(await read()).toEqual(['G startedAtEnd', 'startedAtEnd']);
   const { steps } = await driver.expectSameWhenReopened();
   expect(steps.filter(({ en }) => en.body.includes('auto.offset.reset=latest'))).toHaveLength(2);
+});
+
+it('does not give a consumer the start of an earlier run with its client.id', async () => {
+  const { consume, send, read } = await start();
+  await send();
+  await (await consume({ 'group.id': 'first-try' })).close();
+  await (await consume(EARLIEST)).close();
+  await consume(EARLIEST);
+  expect(await read()).toEqual(['none']);
+});
+
+it('does not let a member wait for a partition of a topic that it does not read', async () => {
+  const { lab, driver, consume, read, wait } = await start();
+  await driver.sim.settle(lab.createTopic('weather', 1));
+  const reader = await consume();
+  await consume({}, 'weather');
+  reader.kill();
+  await wait(2);
+  expect(await read()).toEqual(['A silent', 'none']);
 });
 
 it('explains a surplus member until it gets the partition', async () => {
