@@ -410,7 +410,7 @@ test("shows the results in an earlier version's log snapshot", async ({ page, la
     .locator('input[type="file"]')
     .setInputFiles(fileURLToPath(new URL('../fixtures/snapshots/zombie-is-fenced.fence', import.meta.url)));
   await ui.button('Snapshot details').click();
-  await expect(ui.inspector).toContainText(/C39 A higher epoch.*confirmed.*PRODUCER_FENCED/s);
+  await expect(ui.inspector).toContainText(/C39 “A higher epoch.*this holds.*PRODUCER_FENCED/s);
 });
 
 test('a lesson on files ends in Inspect, on the file that it opened', async ({ page, lab }) => {
