@@ -3,6 +3,8 @@ import type { LabContext } from '../runs/lab-context.ts';
 
 /** A lookup lists all sockets of the machine, so the connections that open within this time share one. */
 const LOOKUP_DELAY_MS = 500;
+/** The system's list of sockets is not read atomically, so it can lack one while others open and close. */
+const LOOKUPS_MAX = 3;
 const LOOPBACK_PORT = /^(?:(?:::ffff:)?127\.[\d.]+|::1):(\d+)$/;
 
 /** Resolves with the OS process IDs of local clients, by their port. It omits unknown ones, may omit any but the candidates, and never rejects. */
@@ -19,8 +21,8 @@ export function identifyClients(
   { bus, clock, workspaces }: Pick<LabContext, 'bus' | 'clock' | 'workspaces'>,
   findOwners: SocketOwnerLookup,
 ): Cancel {
-  /** The open connections that have not been looked up. `clientId` is set by an external client's first request. */
-  const pending = new Map<number, { readonly port: number; clientId?: string }>();
+  /** The open connections whose owner is still sought. `clientId` is set by an external client's first request. */
+  const pending = new Map<number, { readonly port: number; clientId?: string; lookupCount: number }>();
   let cancelLookup: Cancel | undefined;
 
   const listExternal = () =>
@@ -37,9 +39,10 @@ export function identifyClients(
     const owners = clients.length === 0 ? undefined : await findOwners(clients.map(({ port }) => port));
     for (const { connection, port, clientId } of clients) {
       const osPid = owners?.get(port);
-      const isOpen = pending.delete(connection);
-      if (isOpen && osPid !== undefined)
-        bus.publish('connection.identified', { connection, clientId, osPid });
+      const client = pending.get(connection);
+      if (client === undefined) continue;
+      if (osPid !== undefined || ++client.lookupCount === LOOKUPS_MAX) pending.delete(connection);
+      if (osPid !== undefined) bus.publish('connection.identified', { connection, clientId, osPid });
     }
     cancelLookup = undefined;
     if (listExternal().length > 0) scheduleLookup();
@@ -48,7 +51,7 @@ export function identifyClients(
   const unsubscribe = bus.subscribe(({ type, data }) => {
     if (type === 'connection.opened') {
       const port = LOOPBACK_PORT.exec(data.remoteAddress)?.[1];
-      if (port !== undefined) pending.set(data.connection, { port: Number(port) });
+      if (port !== undefined) pending.set(data.connection, { port: Number(port), lookupCount: 0 });
     } else if (type === 'connection.closed') pending.delete(data.connection);
     else if (type === 'frame.exchanged') onRequest(data.connection, data.clientId);
   });
