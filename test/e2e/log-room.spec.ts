@@ -81,7 +81,7 @@ for (const { isPresented, ...size } of SCREENS)
       await presenter.expectLegibleSlide(CONTROLS_TEXT_SIZE_MIN);
 
       await ui.button('Details').click();
-      await expect(presenter.main.getByRole('complementary')).toContainText('Select a record');
+      await expect(presenter.main.getByLabel('Details', { exact: true })).toContainText('Select a record');
       if (!hasConsumer) return zombie.button('Kill').click({ trial: true });
       await expect
         .poll(() => countWhole(/^payments-\d, offset/), 'offsets beside Details')
