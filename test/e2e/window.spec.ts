@@ -306,9 +306,9 @@ test('the palette selects a better result that loads after the query was typed',
   calls.hold('lessons.');
   await new LabPage(page).open(lab.url);
   await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox').fill('dead after all');
+  await page.getByRole('combobox').fill('C39');
   const selected = page.getByRole('dialog').getByRole('option', { selected: true });
-  await expect(selected).toContainText('“dead after all”');
+  await expect(selected).toContainText('see C39');
   calls.release();
-  await expect(selected).toContainText('zombie');
+  await expect(selected).toContainText('A zombie producer');
 });
