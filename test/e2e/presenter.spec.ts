@@ -206,7 +206,7 @@ test('Space advances again after a control was used or left with the keyboard', 
 
   await keyboard.press('Shift+Tab');
   await expect(more).toBeFocused();
-  await keyboard.press('ArrowLeft');
+  await advance('ArrowLeft', 'Forward to step 2');
   await advance('Space', third);
   await advance('Space', fourth);
 });
