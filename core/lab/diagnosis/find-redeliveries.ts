@@ -1,4 +1,6 @@
 import { isExternalInstance, isExternalProcess } from '#core/base/external-process.ts';
+import { findFirstIndex } from '#core/base/find-first-index.ts';
+import { groupBy } from '#core/base/group-by.ts';
 import {
   isSamePartition,
   parsePartitionName,
@@ -20,6 +22,8 @@ import { type ErrorName, errorName } from '#core/protocol/errors.ts';
 /** The errors of a commit by a consumer that is no longer a member, and by a member that is overtaken by a rebalance. */
 const REMOVAL_ERRORS: readonly ErrorName[] = ['UNKNOWN_MEMBER_ID', 'FENCED_INSTANCE_ID'];
 const REBALANCE_ERRORS: readonly ErrorName[] = ['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION'];
+/** The poll interval can begin before a fetch completes, by up to the usual heartbeat interval. */
+const POLL_LEAD_MS_MAX = 3_000;
 
 /** An instance from its joining a group until it joins as a new member. A consumer that assigns its own partitions names its group only when it commits. */
 interface Member {
@@ -54,16 +58,34 @@ interface Read {
   rejection?: (Stamp & { readonly error: ErrorName }) | undefined;
 }
 
+/** Offsets that a read left uncommitted. `toOffset` is exclusive. */
+interface Span {
+  readonly read: Read;
+  readonly fromOffset: number;
+  readonly toOffset: number;
+}
+
+/** Those that the group received again, and the first read that did. */
+interface Repeat extends Span {
+  readonly again: Read;
+}
+
 type Ending = Pick<Redelivery, 'ending' | 'error' | 'atMs'>;
 
-/** Finds the records that a group received again, because the member that had them could no longer commit them. Oldest first. */
+/** Finds the records that a group received again, because the member that had them could no longer commit them. Oldest first in each group. */
 export function findRedeliveries(history: History): Pick<RequestHistory, 'redeliveries' | 'hasUnknownReads'> {
   const reads = new Reads(history);
   for (const entry of history.listEntries()) reads.handle(entry);
   // The offsets of a deleted topic mean nothing in a later one of its name, whose findings therefore replace them.
   const byName = new Map<string, readonly Redelivery[]>();
   for (const [partition, all] of reads.byPartition) {
-    const found = all.flatMap((read) => toRedelivery(history, partition, read, all) ?? []);
+    const found = [...groupBy(all, ({ member }) => member.groupId)].flatMap(([groupId, ofGroup]) =>
+      groupId === undefined
+        ? []
+        : findRepeats(ofGroup, (read) => toUncommitted(history, partition, groupId, read)).flatMap(
+            (repeat) => toRedelivery(history, partition, groupId, repeat) ?? [],
+          ),
+    );
     if (found.length > 0) byName.set(partitionName(partition), found);
   }
   return { redeliveries: [...byName.values()].flat(), hasUnknownReads: reads.hasUnknown };
@@ -76,30 +98,51 @@ function findInstance({ clients }: History, { processId: id }: Request): string 
   return isUnknown ? null : id;
 }
 
-function toRedelivery(
-  history: History,
-  { topic, partition }: TopicPartition,
-  read: Read,
-  all: readonly Read[],
-): Redelivery | undefined {
-  const { member, committedOffset, lastOffset } = read;
-  const { groupId } = member;
-  if (groupId === undefined) return undefined;
+function toUncommitted(history: History, partition: TopicPartition, groupId: string, read: Read): Span {
   // A response has whole batches, so it can begin before the offset at which the group resumed.
   const resumed = history.cluster.groups
     .get(groupId, read.request.seq)
-    ?.partitions.find((each) => isSamePartition(each, { topic, partition }))?.committedOffset;
-  const uncommitted = Math.max(read.fromOffset, committedOffset ?? resumed ?? 0);
-  if (uncommitted > lastOffset) return undefined;
-  const isRepeat = (each: Read) =>
-    each.request.seq > read.request.seq &&
-    each.member.groupId === groupId &&
-    each.fromOffset <= lastOffset &&
-    each.toOffset > uncommitted;
-  const again = all.find(isRepeat);
-  if (again === undefined) return undefined;
-  const fromOffset = Math.max(uncommitted, again.fromOffset);
-  const fetch = read.fetches.find(({ toOffset }) => toOffset > fromOffset) as Stamp;
+    ?.partitions.find((each) => isSamePartition(each, partition))?.committedOffset;
+  const fromOffset = Math.max(read.fromOffset, read.committedOffset ?? resumed ?? 0);
+  return { read, fromOffset, toOffset: read.lastOffset + 1 };
+}
+
+/** Finds what later reads repeated of each read of one group and partition, oldest first. */
+function findRepeats(reads: readonly Read[], toSpan: (read: Read) => Span): Repeat[] {
+  /** What no read has repeated yet, in the order of offsets. A read replaces what it covers, so none overlap or are visited twice. */
+  const spans: Span[] = [];
+  const repeats = new Map<Read, Repeat>();
+  for (const again of reads.toSorted((a, b) => a.request.seq - b.request.seq)) {
+    const start = findFirstIndex(spans, ({ toOffset }) => toOffset > again.fromOffset);
+    const end = findFirstIndex(spans, ({ fromOffset }) => fromOffset >= again.toOffset);
+    const covered = spans.slice(start, end);
+    for (const { read, fromOffset, toOffset } of covered) {
+      const known = repeats.get(read) ?? {
+        read,
+        again,
+        fromOffset: Math.max(fromOffset, again.fromOffset),
+        toOffset: 0,
+      };
+      repeats.set(read, { ...known, toOffset: Math.max(known.toOffset, Math.min(toOffset, again.toOffset)) });
+    }
+    const remaining = [
+      ...covered.slice(0, 1).map((first) => ({ ...first, toOffset: again.fromOffset })),
+      toSpan(again),
+      ...covered.slice(-1).map((last) => ({ ...last, fromOffset: again.toOffset })),
+    ];
+    spans.splice(start, covered.length, ...remaining.filter((each) => each.fromOffset < each.toOffset));
+  }
+  return reads.flatMap((read) => repeats.get(read) ?? []);
+}
+
+function toRedelivery(
+  history: History,
+  { topic, partition }: TopicPartition,
+  groupId: string,
+  { read, again, fromOffset, toOffset }: Repeat,
+): Redelivery | undefined {
+  const { member, committedOffset, lastOffset } = read;
+  const fetch = read.fetches.find((each) => each.toOffset > fromOffset) as Stamp;
   const ending = findEnding(history, read, { fetch, again: again.request });
   if (ending === undefined) return undefined;
   return {
@@ -107,7 +150,7 @@ function toRedelivery(
     partition,
     groupId,
     fromOffset,
-    toOffset: Math.min(lastOffset + 1, Math.max(...all.filter(isRepeat).map(({ toOffset }) => toOffset))),
+    toOffset,
     client: formatClient(member.processId),
     otherClient: formatClient(again.member.processId),
     ...ending,
@@ -139,8 +182,10 @@ function findEnding(
     return { ending: isStatic || member.hasClosed ? 'stopped' : 'crashed', atMs: expired.atMs };
   }
   const hasLeft = left && isBy(left, again.seq);
-  // A program also leaves and joins again to change its subscription. The poll interval begins somewhat before the fetch completes.
-  const wasSlow = hasLeft && left.atMs - fetch.atMs >= (member.pollIntervalMs ?? 0) / 2;
+  // A program also leaves and joins again to change its subscription.
+  const { pollIntervalMs = 0 } = member;
+  const slowMs = pollIntervalMs - Math.min(pollIntervalMs / 2, POLL_LEAD_MS_MAX);
+  const wasSlow = hasLeft && left.atMs - fetch.atMs >= slowMs;
   if (wasSlow && member.hasRejoined) return { ending: 'rejoined', atMs: left.atMs };
   const isGone = memberId && listMembers(again.seq)?.every((each) => each.memberId !== memberId);
   if (unknown && (isGone || isBy(unknown, again.seq))) return { ending: 'removed', atMs: unknown.atMs };
@@ -171,7 +216,7 @@ function findLastDelivered(
 function continues(previous: Read, fromOffset: number, all: readonly Read[]): boolean {
   const { member, rejection, toOffset } = previous;
   const latest = all.findLast((each) => each.member.groupId === member.groupId) ?? previous;
-  // A member that has not noticed its removal fetches on. Any other has been given the partition anew.
+  // A member that has not noticed its removal fetches on. Any other has been assigned the partition again.
   if (latest !== previous) return fromOffset === toOffset && (member.acceptedSeq ?? 0) < latest.request.seq;
   if (rejection || member.expired) return fromOffset === toOffset;
   // After a rebalance, it fetches again what it had fetched ahead.

@@ -184,10 +184,10 @@ describe('Doctor', () => {
   });
 
   it.each([
-    { heldMs: 6_000, expected: /^warning: app \(B\) .* joined again.* poll interval/ },
-    { heldMs: 1_000, expected: /^info: app \(B\) .* left the group/ },
+    { heldMs: 29_500, expected: /^warning: app \(B\) .* joined again.* poll interval/ },
+    { heldMs: 20_000, expected: /^info: app \(B\) .* left the group/ },
   ])(
-    'judges a member that leaves after $heldMs of 6,000 ms, and joins again with its member ID',
+    'judges a member that leaves after $heldMs of 30,000 ms, and joins again with its member ID',
     async ({ heldMs, expected }) => {
       const { write, receive, diagnose, sim, lab, wait } = await start();
       await write(1);
@@ -195,7 +195,12 @@ describe('Doctor', () => {
       await receive({ 'client.id': 'audit', 'group.id': 'audit' });
       const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'client.id': 'app' };
       const driver = new AdminDriver({ platform: lab.platform, config });
-      const member = { groupId: 'billing', memberId: 'desk', rebalanceTimeoutMs: 6_000, topicPartitions: [] };
+      const member = {
+        groupId: 'billing',
+        memberId: 'desk',
+        rebalanceTimeoutMs: 30_000,
+        topicPartitions: [],
+      };
       const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000 }];
       for (const memberEpoch of [0, -1, 0]) {
         if (memberEpoch < 0) await wait(heldMs);
