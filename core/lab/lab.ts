@@ -440,7 +440,7 @@ export class Lab implements LabContext {
     };
     this.#recording.add(bus.subscribe((event) => this.#record(event)));
     this.#recording.add(bus.track(this.#tracker));
-    this.#recording.add(reportStartsAtEnd(bus, history));
+    this.#recording.add(reportStartsAtEnd(bus, history, this.#tracker));
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);

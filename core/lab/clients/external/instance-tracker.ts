@@ -111,6 +111,18 @@ export class InstanceTracker implements SenderTracker {
     return this.#listInstances(clientId ?? '').every(({ id, isConnected }) => !isConnected || isTarget(id));
   }
 
+  /**
+   * Returns the numbers of an instance's open connections, and of those that can be its own but have named no instance. KafkaJS looks
+   * up offsets on a connection that carries nothing else.
+   */
+  listPossibleConnections(client: ExternalClient): number[] {
+    const unnamed = this.#listConnections(createExternalProcessId(client.clientId));
+    return [
+      ...unnamed.filter((each) => !isOtherProcess(client, each)),
+      ...this.#listConnections(client.id),
+    ].map(({ number }) => number);
+  }
+
   observe(event: AnyEvent): void {
     const { seq, atMs, nodeId, type, data } = event;
     if (type === 'frame.received' || type === 'frame.exchanged') this.#onRequest(event);

@@ -6,6 +6,7 @@ import type { PartitionOffset } from '#core/events/cluster-fields.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { History } from '#core/history/history.ts';
 import { findErrorCode } from '#core/history/request.ts';
+import type { InstanceTracker } from './instance-tracker.ts';
 
 const LOOKUPS_MAX = 1_000;
 
@@ -14,21 +15,22 @@ const LOOKUPS_MAX = 1_000;
  * lag. The evidence is therefore that lookup, followed by an empty fetch of a group member that has never received a record. It needs an
  * event of its own, because a recording keeps empty fetches only briefly.
  */
-export function reportStartsAtEnd(bus: EventBus, history: History): Cancel {
-  /** By client.id and partition, because a lookup can precede the request that reveals its connection's instance. */
+export function reportStartsAtEnd(bus: EventBus, history: History, tracker: InstanceTracker): Cancel {
+  /** By partition and connection, because a lookup can precede the request that reveals its connection's instance. */
   const lookups = new BoundedMap<string, PartitionOffset & { readonly seq: number }>(LOOKUPS_MAX);
   return bus.subscribe(({ seq, process: id, type, data }) => {
     if (type !== 'frame.exchanged') return;
     for (const latest of data.latestOffsets ?? [])
-      lookups.set(`${partitionName(latest)} ${data.clientId}`, { ...latest, seq });
+      lookups.set(`${partitionName(latest)} ${data.connection}`, { ...latest, seq });
     if (data.fetchedBytes !== 0 || !id || !isExternalInstance(id) || findErrorCode(data) !== 0) return;
     const client = history.externalClients.find(id);
     if (client?.isolation !== null || history.rebalances.startsAtEnd.get(id)) return;
+    const connections = tracker.listPossibleConnections(client);
     const offsets = data.partitions.flatMap((name) => {
-      const lookup = lookups.get(`${name} ${data.clientId}`);
+      const lookup = connections.flatMap((each) => lookups.get(`${name} ${each}`) ?? []).at(-1);
       if (lookup === undefined) return [];
       const { seq: lookupSeq, ...start } = lookup;
-      // An earlier run can have made the lookup. Only a member's group shows whether it had a committed offset.
+      // Only a member's group shows whether it had a committed offset.
       const groupId = history.externalClients.find(id, lookupSeq)?.groupId;
       if (!groupId) return [];
       // A Java consumer soon commits the offset at which it started.

@@ -57,12 +57,16 @@ function findGroupWait(
   if (own === undefined && !(isHeld && history.externalClients.find(id, at)?.topics.length === 0))
     return undefined;
   const ownTopics = own?.assignment?.map(({ topic }) => topic) ?? [];
-  // A member that has partitions waits only for those of its own topics, and only if their owner has stopped.
-  const canTakeOver = ({ assignment, processId }: (typeof silent)[number]) =>
-    ownTopics.length === 0
-      ? Boolean(assignment?.length)
-      : (!isAlive(position, processId) || isPaused(position, processId)) &&
-        assignment?.some(({ topic }) => ownTopics.includes(topic));
+  const groupTopics = members.flatMap(({ assignment }) => assignment ?? []).map(({ topic }) => topic);
+  const canTakeOver = ({ assignment, processId }: (typeof silent)[number]) => {
+    const isOwned = (topic: string) => assignment?.some((each) => each.topic === topic);
+    // A member that has partitions waits only for those of its own topics, and only if their owner has stopped.
+    if (ownTopics.length > 0)
+      return (!isAlive(position, processId) || isPaused(position, processId)) && ownTopics.some(isOwned);
+    if (own?.targetAssignment?.length) return own.targetAssignment.some(({ topic }) => isOwned(topic));
+    // Subscriptions are not recorded, so any other member may read only one of the group's topics.
+    return groupTopics.length > 0 && groupTopics.every(isOwned);
+  };
   const awaited = silent.findLast((member) => isHeld || canTakeOver(member));
   if (awaited === undefined)
     return state === 'Stable' && own?.assignment?.length === 0 ? findSurplus(position, group) : undefined;

@@ -17,6 +17,7 @@ async function start() {
   return {
     lab,
     driver,
+    launch,
     wait,
     listClients,
     async send() {
@@ -121,6 +122,21 @@ it('does not give a consumer the start of an earlier run with its client.id', as
   expect(await read()).toEqual(['none']);
 });
 
+it('does not give a consumer the start of a running one with its client.id', async () => {
+  const { lab, launch, consume } = await start();
+  const started: string[] = [];
+  lab.bus.subscribe(({ type, data }) => {
+    if (type === 'client.startedAtEnd') started.push(toProcessLabel(data.process));
+  });
+  await launch().openTransaction('till', 'news');
+  await Promise.all([
+    // The open transaction keeps its fetches empty, although it starts at the beginning.
+    consume({ ...EARLIEST, 'isolation.level': 'read_committed' }),
+    consume({ 'group.id': 'audit' }),
+  ]);
+  expect(started).toEqual(['C']);
+});
+
 it('does not let a member wait for a partition of a topic that it does not read', async () => {
   const { lab, driver, consume, read, wait } = await start();
   await driver.sim.settle(lab.createTopic('weather', 1));
@@ -129,6 +145,17 @@ it('does not let a member wait for a partition of a topic that it does not read'
   reader.kill();
   await wait(2);
   expect(await read()).toEqual(['A silent', 'none']);
+});
+
+it('does not let a surplus member wait for a topic that it does not read', async () => {
+  const { lab, driver, consume, read, wait } = await start();
+  await driver.sim.settle(lab.createTopic('weather', 1));
+  const reader = await consume();
+  await consume({}, 'weather');
+  await consume({}, 'weather');
+  reader.kill();
+  await wait(2);
+  expect((await read()).slice(0, -1)).toEqual(['A silent', expect.stringContaining('surplusMember')]);
 });
 
 it('explains a surplus member until it gets the partition', async () => {
