@@ -12,7 +12,7 @@ import { inheritNotes } from '#core/lab/export/drafts.ts';
 import type { SnapshotCopy } from '#core/lab/lab.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
-import { rejectNewerState, StateStore } from '#core/lab/state-store.ts';
+import { rejectUnreadableState, StateStore } from '#core/lab/state-store.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
@@ -66,13 +66,14 @@ export class RunningLab {
    * @throws {ForeignDirectoryError} Before anything is written.
    * @throws {LogDirectoryError} If the directory holds a link. Nothing is written in that case either.
    * @throws {NewerRevisionError} Likewise.
+   * @throws {Error} With `code` ENOTUTF8, likewise.
    * @throws The error of `options.startLab`.
    */
   static async start(options: RunningLabOptions): Promise<RunningLab> {
     const { disk, directory, brokerCount } = options;
     requireOwnDirectory(disk, directory);
     Lab.rejectLinkedSiblings(disk, directory);
-    rejectNewerState(disk, directory);
+    rejectUnreadableState(disk, directory);
     const running = new RunningLab(options);
     const chosen = new StateStore(disk, directory, LAUNCH_SETTINGS).read(
       BROKER_COUNT_KEY,
@@ -142,7 +143,7 @@ export class RunningLab {
     const { disk, directory } = this.#options;
     const clusterDirectory = copy?.path ?? Lab.getClusterDirectory(disk, directory, brokerCount);
     requireOwnDirectory(disk, clusterDirectory);
-    rejectNewerState(disk, clusterDirectory);
+    rejectUnreadableState(disk, clusterDirectory);
     const diskReserve = new DiskReserve(disk, directory);
     const start = () =>
       this.#options.startLab({

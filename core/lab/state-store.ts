@@ -14,6 +14,7 @@ import { STATE_FORMAT } from './state-format.ts';
 const TRANSIENT_CODES = new Set(['EMFILE', 'ENFILE', 'EIO', 'EBUSY', 'EAGAIN']);
 /** The names of the stores in a data directory, without their backups. */
 const STORE_FILE = /^fencepost-(?!.*\.corrupt).+\.json$/;
+const JSON_TEXT = v.pipe(v.string(), v.parseJson());
 
 /**
  * A key-value store for the small amount of state that survives a restart, kept in one JSON file. If the file is unreadable or
@@ -107,13 +108,18 @@ export class StateStore {
 }
 
 /**
- * Checks, without writing, that no store in a directory is from a newer release. A lab would otherwise run without its stored state.
+ * Checks, without writing, that no store in a directory is intact but unreadable. A lab would otherwise run without its stored state.
  * @throws {NewerRevisionError}
+ * @throws {Error} With `code` ENOTUTF8, if an editor saved a store in another encoding.
  */
-export function rejectNewerState(disk: Disk, directory: string): void {
+export function rejectUnreadableState(disk: Disk, directory: string): void {
   for (const { name } of ignoreDiskError(() => disk.list(directory)) ?? []) {
-    const loaded = STORE_FILE.test(name) && loadEntries(disk, `${directory}/${name}`);
+    const path = `${directory}/${name}`;
+    const loaded = STORE_FILE.test(name) && loadEntries(disk, path);
     if (loaded instanceof NewerRevisionError) throw loaded;
+    const bytes = loaded === undefined && ignoreDiskError(() => readSmallFile(disk, path));
+    // A damaged file is no longer JSON, and must not keep the lab from starting.
+    if (bytes && v.is(JSON_TEXT, bytes.toString('latin1'))) decodeUserText(bytes, path);
   }
 }
 

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import fs from 'node:fs';
 import net from 'node:net';
 import tls from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
@@ -7,11 +8,13 @@ import { checkConnection } from '#core/client/check-connection.ts';
 import type { ClientProperties } from '#core/client/security/client-properties.ts';
 import { loadConnectionSettings } from '#core/client/security/load-connection-settings.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { ScriptedBroker } from '../../../support/client/scripted-broker.ts';
 import { MUTUAL_TLS, readPem, TLS, useStore } from '../../../support/client/security-properties.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const platform = createNodePlatform();
-const VALID = MUTUAL_TLS['PEM files'];
+const VALID: ClientProperties = MUTUAL_TLS['PEM files'];
 const NO_HOST_CHECK = { ...VALID, 'ssl.endpoint.identification.algorithm': '' };
 
 async function listen(server: net.Server): Promise<number> {
@@ -56,6 +59,25 @@ async function check(port: number, properties: ClientProperties, signal?: AbortS
 it.each(Object.entries(MUTUAL_TLS))('connects with %s', async (_, properties) => {
   await check(await startTlsBroker(), properties);
 });
+
+it.each(['ssl.truststore.location', 'ssl.keystore.location'])(
+  'connects with an %s in UTF-8 or UTF-16, and rejects CP949',
+  async (setting) => {
+    const directory = createTestDirectory();
+    onTestFinished(() => removeRecursively(directory));
+    const port = await startTlsBroker();
+    const text = `# 주문\n${fs.readFileSync(VALID[setting] ?? '', 'utf8')}`.replaceAll('\n', '\r\n');
+    const connect = (contents: Buffer) => {
+      fs.writeFileSync(`${directory}/store.pem`, contents);
+      return check(port, { ...VALID, [setting]: `${directory}/store.pem` });
+    };
+    const utf16 = Buffer.from(`\ufeff${text}`, 'utf16le');
+    for (const contents of [text, `\ufeff${text}`, utf16, Buffer.from(utf16).swap16()])
+      await connect(Buffer.from(contents));
+    const cp949 = Buffer.from(text.replace('주문', '\xc1\xd6\xb9\xae'), 'latin1');
+    await expect(connect(cp949)).rejects.toThrow('it is not UTF-8 text');
+  },
+);
 
 it('verifies the host name unless that is turned off', async () => {
   const port = await startTlsBroker();

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NewerRevisionError } from '#core/base/stored-format.ts';
 import { clearProgress, readProgress } from '#core/lab/runs/lessons/course-progress.ts';
-import { StateStore } from '#core/lab/state-store.ts';
+import { rejectUnreadableState, StateStore } from '#core/lab/state-store.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
@@ -25,6 +25,24 @@ describe('StateStore', () => {
     open().write('names', ['주문']);
     expect(open().read('count', v.number())).toBe(1);
     expect(open().read('names', v.array(v.string()))).toEqual(['주문']);
+  });
+
+  it.each(['utf8', 'utf16le'] as const)('reads a file that Notepad saved as %s with a BOM', (encoding) => {
+    open().write('name', '주문');
+    writeFileSync(getPath(), `\ufeff${readFileSync(getPath(), 'utf8').replaceAll('\n', '\r\n')}`, encoding);
+    open().write('count', 1);
+    expect(open().read('name', v.string())).toBe('주문');
+  });
+
+  it('lets no lab start with a file that was saved as CP949, but does with a damaged one', () => {
+    const saved = Buffer.from('{"name":"\xc1\xd6\xb9\xae"}', 'latin1');
+    const check = (contents: Buffer) => () => {
+      writeFileSync(getPath(), contents);
+      rejectUnreadableState(new NodeDisk(), directory);
+    };
+    expect(check(saved)).toThrow('ENOTUTF8');
+    expect(readFileSync(getPath())).toEqual(saved);
+    for (const damaged of [saved.subarray(0, 10), Buffer.alloc(8)]) expect(check(damaged)).not.toThrow();
   });
 
   it('converts completed scenarios to finished lessons, until the progress is deleted', () => {
