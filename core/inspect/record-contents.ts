@@ -3,7 +3,7 @@ import {
   DECODED_BYTES_MAX,
   decodePayload,
   type PayloadContext,
-  withSchemaHeader,
+  toPayloadContexts,
 } from './payload/decode-payload.ts';
 import type { InspectedRecord } from './read/inspected-batch.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
@@ -41,11 +41,12 @@ export function toRecordContentsView(
       ? undefined
       : findRecordSchemas(context.topic);
   const stored = schemas === undefined ? null : describeCoordinatorRecord(schemas, record);
+  const contexts = toPayloadContexts(context, record.headers);
   const toView = (part: 'key' | 'value') =>
     toContentView(
       record[part],
       bytesMax,
-      isControl ? undefined : decodePayload(record[part], withSchemaHeader(context, record.headers, part)),
+      isControl ? undefined : decodePayload(record[part], contexts[part]),
     );
   return {
     ...(stored === null ? {} : { stored }),

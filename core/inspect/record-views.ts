@@ -1,9 +1,10 @@
 import { previewEnds } from '#core/base/preview.ts';
 import { recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
+import type { RecordHeader } from '#core/protocol/records/record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { type PayloadContext, previewPayloadEnds, withSchemaHeader } from './payload/decode-payload.ts';
+import { type PayloadContext, previewPayloadEnds, toPayloadContexts } from './payload/decode-payload.ts';
 import { openBoundedRecords, readBoundedLegacyRecords } from './read/bounded-records.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { summarizeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
@@ -46,9 +47,10 @@ type RecordPreview = Pick<RecordView, 'key' | 'value' | 'stored'>;
 function createPreviewFormatter(context: PayloadContext): (record: KeyAndValue) => RecordPreview {
   const schemas = findRecordSchemas(context.topic);
   return ({ key, value, headers }) => {
+    const contexts = toPayloadContexts(context, headers);
     const previews = {
-      key: previewPayloadEnds(key, withSchemaHeader(context, headers, 'key')),
-      value: previewPayloadEnds(value, withSchemaHeader(context, headers, 'value')),
+      key: previewPayloadEnds(key, contexts.key),
+      value: previewPayloadEnds(value, contexts.value),
     };
     const stored = schemas === undefined ? null : summarizeCoordinatorRecord(schemas, { key, value });
     return stored === null ? previews : { ...previews, stored };
@@ -58,7 +60,7 @@ function createPreviewFormatter(context: PayloadContext): (record: KeyAndValue) 
 interface KeyAndValue {
   readonly key: Buffer | null;
   readonly value: Buffer | null;
-  readonly headers?: Parameters<typeof withSchemaHeader>[1];
+  readonly headers?: readonly RecordHeader[];
 }
 
 /**

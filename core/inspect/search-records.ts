@@ -4,9 +4,10 @@ import { type Task, TaskCancelledError } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
+import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import type { PartitionReader } from './pages/partition-reader.ts';
 import { readScannedRecords } from './pages/scanned-records.ts';
-import { decodePayload, previewPayload, withSchemaHeader } from './payload/decode-payload.ts';
+import { decodePayload, mayHaveSchema, previewPayload, toPayloadContexts } from './payload/decode-payload.ts';
 import type { InspectedRecord } from './read/inspected-batch.ts';
 import { compileSearch, type SearchPattern } from './search-pattern.ts';
 import type { SearchMatch, SearchView } from './views/record-views.ts';
@@ -76,6 +77,11 @@ async function searchPartition(
   // File and remote readers measure progress differently, so `scanTask` discards the progress that the reader reports.
   // The loop below reports the size of each batch instead.
   const scanTask = { yieldIfDue: () => task.yieldIfDue(), race: task.race.bind(task) };
+  const mayMatch = (cursor: RecordCursor) => {
+    // The field names and numbers of an Avro value are not in its bytes.
+    while (reader.schemas && cursor.next()) if (mayHaveSchema(cursor)) return true;
+    return pattern.mayMatch(cursor.bytes);
+  };
   for await (const batch of reader.scan(reader.logStartOffset, scanTask).batches) {
     const { head, marker } = batch;
     const transaction = tracker.add(head, head.count, marker);
@@ -85,8 +91,7 @@ async function searchPartition(
       if (awaitingMarker.size === 0) break;
       continue;
     }
-    // The field names and numbers of an Avro value are not in its bytes.
-    const records = await readScannedRecords(batch, reader.schemas ? undefined : pattern.mayMatch);
+    const records = await readScannedRecords(batch, mayMatch);
     if (records === undefined)
       failure ??= corruptionMessage('search.unreadableBatch', { offset: head.baseOffset });
     for (const record of records ?? []) {
@@ -113,10 +118,7 @@ function matchRecord(
   preview: typeof previewPayload,
 ) {
   const { offset, key, value, headers } = record;
-  const contexts = {
-    key: withSchemaHeader(reader, headers, 'key'),
-    value: withSchemaHeader(reader, headers, 'value'),
-  };
+  const contexts = toPayloadContexts(reader, headers);
   const toMatch = (field: SearchMatch['field'], excerpt: string) => ({
     offset,
     field,

@@ -1,5 +1,6 @@
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { openBoundedRecords } from '../read/bounded-records.ts';
 import { type InspectedRecord, validateRecords } from '../read/inspected-batch.ts';
 import type { ScannedBatch } from './partition-reader.ts';
@@ -10,14 +11,14 @@ import type { ScannedBatch } from './partition-reader.ts';
  */
 export async function readScannedRecords(
   { head, load }: ScannedBatch,
-  prefilter?: (bytes: Buffer) => boolean,
+  prefilter?: (records: RecordCursor) => boolean,
 ): Promise<Iterable<InspectedRecord> | undefined> {
   if (head.isControl) return [];
   try {
     const batch = await load();
-    const bytes = batch instanceof RecordBatch ? (await openBoundedRecords(batch)).bytes : undefined;
-    if (bytes && prefilter && !prefilter(bytes)) return [];
-    return batch && (await validateRecords(batch, undefined, bytes))();
+    const cursor = batch instanceof RecordBatch ? await openBoundedRecords(batch) : undefined;
+    if (cursor && prefilter && !prefilter(cursor)) return [];
+    return batch && (await validateRecords(batch, undefined, cursor?.bytes))();
   } catch (error) {
     if (error instanceof DecodeError) return undefined;
     throw error;

@@ -105,6 +105,7 @@ function escapeNames(value: unknown): unknown {
 function restoreNames(value: unknown): unknown {
   if (!(value instanceof Object) || Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype)
     return value;
+  if (!Object.keys(value).some((key) => key.includes('__u'))) return value;
   const restore = (key: string) =>
     key.replace(ESCAPED_IN_NAME, (_, hex) => String.fromCharCode(Number.parseInt(hex, 16)));
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [restore(key), item]));

@@ -1,6 +1,8 @@
 import { preview, previewEnds } from '#core/base/preview.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CLUSTER_METADATA, isInternalTopic } from '#core/protocol/internal-topics.ts';
+import type { RecordHeader } from '#core/protocol/records/record.ts';
+import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { decodeMetadataRecord, readMetadataRecordName } from '#core/protocol/stored/metadata-records.ts';
 import type { DecodedPayload } from '../views/record-views.ts';
 
@@ -21,18 +23,33 @@ export const DECODED_BYTES_MAX = 1024 * 1024;
 /** A zero byte and a 32-bit schema ID. */
 const FRAME_HEADER_SIZE = 5;
 const PLAUSIBLE_SCHEMA_ID_MAX = 1 << 24;
-const SCHEMA_HEADERS = { key: '__key_schema_id', value: '__value_schema_id' };
 const GUID_HEADER_SIZE = 17;
 const LONG_SIZE = 8;
 const PREVIEW_LENGTH_MAX = 200;
 
-/** Returns the context of a record's key or value. Confluent's serializers can put the byte 1 and the schema's GUID in a header. */
-export function withSchemaHeader(
+/** Returns the contexts of a record's key and value. Confluent's serializers can put the byte 1 and the schema's GUID in a header. */
+export function toPayloadContexts(
   context: PayloadContext,
-  headers: readonly { readonly key: string; readonly value: Buffer | null }[] | undefined,
-  part: 'key' | 'value',
-): PayloadContext {
-  const header = headers?.findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value;
+  headers: readonly RecordHeader[] | undefined,
+): Readonly<Record<'key' | 'value', PayloadContext>> {
+  const find = (name: string) => headers?.findLast(({ key }) => key === name)?.value;
+  return {
+    key: withGuid(context, find('__key_schema_id')),
+    value: withGuid(context, find('__value_schema_id')),
+  };
+}
+
+/** Returns true if a schema may decode the key or the value of a cursor's record. */
+export function mayHaveSchema(record: RecordCursor): boolean {
+  const { bytes, keySize, keyPosition, valueSize, valuePosition, headerCount } = record;
+  return (
+    (keySize > FRAME_HEADER_SIZE && bytes[keyPosition] === 0) ||
+    (valueSize > FRAME_HEADER_SIZE && bytes[valuePosition] === 0) ||
+    (headerCount > 0 && record.content.includes('_schema_id'))
+  );
+}
+
+function withGuid(context: PayloadContext, header: Buffer | null | undefined): PayloadContext {
   if (header?.length !== GUID_HEADER_SIZE || header[0] !== 1) return context;
   const guid = header.toString('hex', 1).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   return { topic: context.topic, schemas: context.schemas, guid };

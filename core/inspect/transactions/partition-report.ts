@@ -18,7 +18,7 @@ import {
   decodePayload,
   type PayloadContext,
   previewPayload,
-  withSchemaHeader,
+  toPayloadContexts,
 } from '../payload/decode-payload.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import {
@@ -257,10 +257,7 @@ function decodeRecord(
       key: formatJson(stored.key),
       value: stored.value?.kind === 'read' ? formatCoordinatorValue(stored.value.node) : preview(value),
     };
-  const [ofKey, ofValue] = [
-    withSchemaHeader(context, headers, 'key'),
-    withSchemaHeader(context, headers, 'value'),
-  ];
+  const { key: ofKey, value: ofValue } = toPayloadContexts(context, headers);
   if (!decodePayload(key, ofKey) && !decodePayload(value, ofValue)) return undefined;
   return { key: previewPayload(key, ofKey), value: previewPayload(value, ofValue) };
 }

@@ -158,8 +158,11 @@ test.each([
   expect(await render(writeRegistry(topic, [record]), topic)).toEqual([expected]);
 });
 
-test('finds a number in a decoded Avro value', async () => {
-  expect(await search(writeRegistry('orders', [frame(1)]), '25000')).toEqual([
-    [0, '{"orderId":7,"amount":25000}'],
-  ]);
-});
+test.each([frame(2), withHeader(`01${GUID.replaceAll('-', '')}`)])(
+  'finds a number in a decoded Avro value that follows plain text (%#)',
+  async (record) => {
+    expect(await search(writeRegistry('refunds', [{ value: 'plain' }, record]), '25000')).toEqual([
+      [1, '{"orderId":7,"refund":25000}'],
+    ]);
+  },
+);
