@@ -8,7 +8,6 @@ import { decodeJavaProperties, decodeUserText } from '#core/base/user-text.ts';
 import { analysisMessage } from '#core/config/analysis/analysis-messages.ts';
 import { analyzeConfig, type ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
 import type { ConfigSelection, SpringProfiles } from '#core/config/analysis/formats/pasted-config.ts';
-import { readPastedConfig } from '#core/config/analysis/formats/read-pasted-config.ts';
 import type { ClientProfile } from '#core/config/client/client-profile.ts';
 import { CommandError, EXIT_OK, printLine } from './command.ts';
 
@@ -30,7 +29,7 @@ interface Finding {
 
 /** Prints the analysis. The exit status is 0 whenever it ran, even if the client would not start. */
 export function runConfigDoctor(file: string, args: ConfigDoctorArguments): number {
-  const analysis = analyzeConfig(readText(file, args), args.profile, args);
+  const analysis = analyzeFile(file, args);
   const { format, client, release, starts, isTransactional: transactional, springProfiles } = analysis;
   const idempotent = analysis.idempotence?.isOn ?? null;
   const findings = listFindings(analysis);
@@ -81,19 +80,22 @@ function printSpringProfiles({ active, available }: SpringProfiles, hasVerdict: 
 }
 
 /** Reads properties as Java does, because the verdict predicts what the client gets from the file. */
-function readText(file: string, args: ConfigDoctorArguments): string {
+function analyzeFile(file: string, args: ConfigDoctorArguments): ConfigAnalysis {
+  if (!/\.properties$/i.test(file)) {
+    const analysis = analyzeConfig(readText(file, decodeUserText), args.profile, args);
+    if (!analysis.format.endsWith('properties')) return analysis;
+  }
+  return analyzeConfig(readText(file, decodeJavaProperties), args.profile, args);
+}
+
+function readText(file: string, decode: (bytes: Buffer, path: string) => string): string {
   try {
     const stat = statSync(file);
     // A pipe could block, and a device could be endless.
     if (!stat.isFile()) throw new Error('it is not a regular file; pass the file that has the settings');
     if (stat.size > FILE_BYTES_MAX)
       throw new Error('the file is larger than 1 MiB; pass only the part with the settings');
-    const bytes = readFileSync(file);
-    if (!/\.properties$/i.test(file)) {
-      const text = decodeUserText(bytes, file);
-      if (!readPastedConfig(text, args.profile, args).format.endsWith('properties')) return text;
-    }
-    return decodeJavaProperties(bytes, file);
+    return decode(readFileSync(file), file);
   } catch (error) {
     throw new CommandError(`--config ${file}: ${describeDiskError(error as Error).text}`);
   }

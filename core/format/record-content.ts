@@ -61,24 +61,27 @@ export function formatRecordPart(
  * that is too large for a count or an ID: nothing records the type, and such bytes are more likely a float or text in another encoding.
  */
 export function formatInteger(hex: string): string | undefined {
+  const integer = readInteger(hex);
+  return integer?.isPlausible ? integer.text : undefined;
+}
+
+function readInteger(hex: string) {
   const bits = hex.length * 4;
   if (bits !== 32 && bits !== 64) return undefined;
   const value = BigInt.asIntN(bits, BigInt(`0x${hex}`));
-  return (value < 0 ? -value : value) <= INTEGER_MAX[bits] ? `int${bits} ${value}` : undefined;
+  return { text: `int${bits} ${value}`, isPlausible: (value < 0 ? -value : value) <= INTEGER_MAX[bits] };
 }
 
 /** Returns what Kafka's deserializers of numbers would read from four or eight bytes, the integer first. */
 export function listNumberReadings(hex: string): readonly string[] {
-  if (hex.length !== 8 && hex.length !== 16) return [];
+  const integer = readInteger(hex)?.text;
+  if (integer === undefined) return [];
   const view = new DataView(parseHex(hex).buffer);
-  if (hex.length === 16) return [`int64 ${view.getBigInt64(0)}`, `double ${view.getFloat64(0)}`];
+  if (view.byteLength === 8) return [integer, `double ${view.getFloat64(0)}`];
   const float = view.getFloat32(0);
   // Like Java, use the fewest digits that identify the float.
   const rounded = Array.from({ length: 9 }, (_, index) => Number(float.toPrecision(index + 1)));
-  return [
-    `int32 ${view.getInt32(0)}`,
-    `float ${rounded.find((each) => Math.fround(each) === float) ?? float}`,
-  ];
+  return [integer, `float ${rounded.find((each) => Math.fround(each) === float) ?? float}`];
 }
 
 /** Formats content that is known to be text on one line. */

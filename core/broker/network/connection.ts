@@ -371,12 +371,9 @@ export class Connection implements BufferHolder {
     const state = this.#state;
     if (this.#ending === undefined || state === 'finishing' || this.isClosed) return;
     const willGoOn = state === 'handling' || state === 'delayed';
-    if (
-      willGoOn
-        ? this.#requestQueue.length > 0
-        : state === 'idle' && this.#isWriteBlocked && this.#ending === 'end'
-    )
-      return;
+    const hasRequestsToHandle = willGoOn && this.#requestQueue.length > 0;
+    const hasResponsesToRead = state === 'idle' && this.#isWriteBlocked && this.#ending === 'end';
+    if (hasRequestsToHandle || hasResponsesToRead) return;
     if (willGoOn) this.#setState('finishing');
     else this.#endSocket('closed');
     this.#publishClosed({ isByBroker: false });
