@@ -56,7 +56,9 @@
     gap: 5px 12px;
     font-size: var(--fs-base);
   }
+  /* The percentages keep the columns inside a consumer's narrow card. */
   .dense {
+    grid-template-columns: minmax(min(92px, 40%), max-content) minmax(min(96px, 50%), 1fr);
     gap: 2px 12px;
     font-size: var(--fs-dense);
   }

@@ -21,6 +21,27 @@ test.describe('kafkajs', () => {
     await expect(ui.lane('orders-0')).toBeAttached();
   });
 
+  test('keeps the details of a consumer inside its card', async ({ page, lab }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await lab.call('topics.create', { topic: 'news', partitions: 1 });
+    const consumer = new kafkajs.Kafka({
+      brokers: [await ui.readBootstrap()],
+      connectionTimeout: 30_000,
+      logLevel: kafkajs.logLevel.NOTHING,
+    }).consumer({ groupId: 'readers', maxWaitTimeInMs: 100 });
+    await consumer.subscribe({ topic: 'news' });
+    await consumer.run({ eachMessage: async () => undefined });
+    await ui.selectClient('A');
+    await ui.showOptions();
+    const details = ui.client('A').locator('dl');
+    await expect(details).toContainText('not reported by the client');
+    expect(await details.evaluate((list) => list.scrollWidth - list.clientWidth)).toBe(0);
+    await consumer.disconnect();
+  });
+
   test('folds an admin client that has left, apart from a lab process with its client.id', async ({
     page,
     lab,
