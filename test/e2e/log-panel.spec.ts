@@ -130,4 +130,7 @@ test('a jump selects one record, or reports that compaction removed it', async (
 
   await page.locator('[data-filter] input').fill('key:grape');
   await expect(page.getByText('0 matches in 4 loaded rows')).toBeVisible();
+
+  await page.getByRole('radio', { name: '한국어' }).click();
+  await expect(page.locator('[data-jump]')).toContainText('이 오프셋에는 레코드가 없습니다');
 });

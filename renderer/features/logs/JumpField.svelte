@@ -18,7 +18,8 @@
   const { logs, selection } = labWindow;
   const text = useText();
   let input = $state('');
-  let error = $state<string | undefined>(undefined);
+  /** A function, so that the message follows a change of language. */
+  let describeError = $state<(() => string) | undefined>(undefined);
 
   async function jump(): Promise<void> {
     if (input.trim() === '') return;
@@ -26,7 +27,7 @@
     const dayMs = logs.batches.map(({ maxTimestampMs }) => maxTimestampMs).find(isDate) ?? Date.now();
     const target = parseJump(input, dayMs);
     if (target === undefined) {
-      error = text.t('jump.bad', { text: input.trim() });
+      describeError = () => text.t('jump.bad', { text: input.trim() });
       return;
     }
     if (logs.mode === 'summary') logs.mode = 'records';
@@ -35,7 +36,8 @@
       const offset =
         target.kind === 'offset' ? target.offset : await logs.findOffsetForTime(target.timestampMs);
       if (offset === null || (await logs.jumpTo(offset)) === null) {
-        error = text.t(logs.partition?.isEndKnown ? `jump.none.${target.kind}` : 'logs.unscanned');
+        const key = logs.partition?.isEndKnown ? (`jump.none.${target.kind}` as const) : 'logs.unscanned';
+        describeError = () => text.t(key);
         return;
       }
       const batch = await logs.findBatchOfRecord(partition, offset);
@@ -45,7 +47,8 @@
       if (selection.current !== selected) return;
       if (batch) return selection.selectBatch(partition, batch.baseOffset, offset);
       selection.clear();
-      error = text.t(logs.explainMissing(offset));
+      const key = logs.explainMissing(offset);
+      describeError = () => text.t(key);
     });
   }
 
@@ -67,10 +70,10 @@
     icon={Crosshair}
     placeholder={text.t('jump.hint')}
     value={input}
-    {error}
+    error={describeError?.()}
     onInput={(value) => {
       input = value;
-      error = undefined;
+      describeError = undefined;
     }}
   />
 </div>
