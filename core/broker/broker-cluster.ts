@@ -8,6 +8,7 @@ import { BrokerNode } from './broker-node.ts';
 import type { BrokerOptions, BrokerPlatform } from './broker-options.ts';
 import { openClusterDirectory } from './controller/cluster-directory.ts';
 import { Controller } from './controller/controller.ts';
+import { createStateCopier } from './controller/state-copies.ts';
 import { VERSION_PROFILES } from './version-profile.ts';
 
 /**
@@ -82,6 +83,9 @@ export class BrokerCluster {
           }),
         );
       }
+      const copyState = createStateCopier(options.platform.disk, options.directory);
+      shared.controller.subscribe(() => copyState(shared.controller.image.state));
+      copyState(shared.controller.image.state);
       shared.controller.activate();
     } catch (error) {
       // The startup failure is the one to report.

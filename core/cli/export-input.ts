@@ -11,7 +11,6 @@ import { findSourcePartitions } from '#core/inspect/cluster-copies.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findOffsetByTimestamp, type TimestampLookupResult } from '#core/inspect/pages/index-lookup.ts';
 import { NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import type { ExportSource } from '#core/lab/export/export-source.ts';
 import { createRemoteExport, downloadPartitions } from '#core/lab/export/remote-export.ts';
 import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
@@ -23,6 +22,7 @@ import {
   readTopicMentions,
 } from '#core/snapshot/scope/source-topics.ts';
 import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
+import { createLogsDisk } from '#core/snapshot/source/logs-disk.ts';
 import { type KnownTopics, readStoredTransactions } from '#core/snapshot/source/resolve-selection.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { resolvePath } from './command.ts';
@@ -48,7 +48,7 @@ export async function openDirectoryInput(
   data: string,
   task: Task,
 ): Promise<ExportInput> {
-  const disk = createSourceDisk(platform.disk, directory);
+  const disk = createLogsDisk(platform.disk, directory);
   const partitions = await findSourcePartitions(disk, directory, task);
   const getFiles = (partition: TopicPartition): PartitionFiles => {
     const files = partitions.find((each) => partitionName(each) === partitionName(partition));
@@ -72,10 +72,11 @@ export async function openDirectoryInput(
     disk,
     partitions,
     async readTopics() {
-      const { isOwn, ...evidence } = describeDirectory(
+      const { isOwn, ...evidence } = await describeDirectory(
         disk,
         directory,
         partitions.map(({ topic }) => topic),
+        task,
       );
       const logs = partitions.map((files) => ({
         ...files,

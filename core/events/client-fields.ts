@@ -47,7 +47,9 @@ export const PROCESS_SETTINGS = {
       headers: list(struct({ key: freeText, value: freeText })),
     }),
   ),
-  templateTopic: optional(struct({ name, createdAtMs: time, hasDeletedRecords: optional(flag) })),
+  templateTopic: optional(
+    struct({ name, createdAtMs: time, deletionCount: optional(integer), hasDeletedRecords: optional(flag) }),
+  ),
   launchTopics: optional(list(struct({ name, createdAtMs: time }))),
   consumer: optional(
     struct({

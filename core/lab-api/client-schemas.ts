@@ -38,7 +38,13 @@ export const producerSettings = object({
   recordsPerTransaction: integerBetween(1, 10_000),
   transactionsPerSecond: rate,
   template: optional(recordTemplate),
-  templateTopic: optional(object({ ...datedTopic, hasDeletedRecords: optional(boolean()) })),
+  templateTopic: optional(
+    object({
+      ...datedTopic,
+      deletionCount: optional(integerBetween(0, Number.MAX_SAFE_INTEGER)),
+      hasDeletedRecords: optional(boolean()),
+    }),
+  ),
   launchTopics: optional(pipe(array(object(datedTopic)), maxLength(2), readonly())),
   transactionTimeoutMs: integerBetween(1, 900_000),
   config: record(string(), string()),

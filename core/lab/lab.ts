@@ -368,7 +368,7 @@ export class Lab implements LabContext {
       launcher,
       connection: createProcessConnection(cluster),
       findFrame: (clientId, api, errorCode) => history.clients.findLastFrame(clientId, api, errorCode),
-      findCreationTime: (topic) => cluster.metadata.topic(topic)?.createdAtMs,
+      findTopic: (name) => cluster.metadata.topic(name),
       admit: (workspace, settings) => {
         this.requireWritable();
         this.workspaces.admit(workspace, settings);

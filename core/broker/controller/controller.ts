@@ -284,6 +284,15 @@ export class Controller {
     this.update({ topics });
   }
 
+  /** Records that DeleteRecords was applied to topics, given by name. */
+  countDeletion(names: readonly string[]): void {
+    const selected = new Set(names);
+    const topics = this.#image.state.topics.map((topic) =>
+      selected.has(topic.name) ? { ...topic, deletionCount: (topic.deletionCount ?? 0) + 1 } : topic,
+    );
+    if (selected.size > 0) this.update({ topics });
+  }
+
   /**
    * Deletes topics by name, ignoring unknown ones. The brokers then delete the logs; see
    * `HostedPartitions.whenRemoved`.

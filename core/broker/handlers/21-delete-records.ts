@@ -27,6 +27,10 @@ function handle(
       result: deleteFromPartition(services, { topic: name, partition: partitionIndex, offset }),
     })),
   }));
+  const affected = deletions.flatMap(({ name, partitions }) =>
+    partitions.some(({ result }) => typeof result !== 'string') ? name : [],
+  );
+  services.channel.tryCall((controller) => controller.countDeletion(affected));
   // Checkpoint now, not periodically as Kafka does: with one replica, a crash before the checkpoint would restore the
   // deleted records.
   const isDurable = ignoreDiskError(() => {

@@ -15,6 +15,7 @@ export interface Topic {
   readonly name: string;
   readonly id: string;
   readonly createdAtMs?: StoredTopic['createdAtMs'];
+  readonly deletionCount?: StoredTopic['deletionCount'];
   readonly partitionCount: number;
   /** The raw topic-level config overrides. */
   readonly overrides: TopicOverrides;
@@ -122,7 +123,7 @@ export class MetadataCache {
   }
 
   #createEntry(stored: StoredTopic): TopicEntry {
-    const { name, id, createdAtMs, leaderEpochs, configs } = stored;
+    const { name, id, createdAtMs, deletionCount, leaderEpochs, configs } = stored;
     const local = createPartitionState([this.#nodeId], () => true);
     return {
       stored,
@@ -130,6 +131,7 @@ export class MetadataCache {
         name,
         id,
         createdAtMs,
+        deletionCount,
         partitionCount: leaderEpochs.length,
         overrides: configs,
         isInternal: isInternalTopic(name),

@@ -204,6 +204,13 @@ export type RecordTemplate = {
 /** Identifies a topic among all that have had its name. `createdAtMs` (epoch ms) is 0 if it is unknown. */
 export type DatedTopic = { readonly name: string; readonly createdAtMs: number };
 
+type TemplateTopic = DatedTopic & {
+  /** The topic's number of DeleteRecords requests when the template was set. Defaults to 0. */
+  readonly deletionCount?: number | undefined;
+  /** True once there has been another. */
+  readonly hasDeletedRecords?: boolean | undefined;
+};
+
 /** The settings with which a producer, consumer or processor process is started. */
 export type ProducerSettings = {
   /** If set, the process is a consumer, or a processor that writes its output to `topic`. */
@@ -217,7 +224,7 @@ export type ProducerSettings = {
   /** The template for the records that are sent automatically. Defaults to sample orders. */
   readonly template?: RecordTemplate | undefined;
   /** The topic for which `template` was set. A template repeats its records, so it is exported only with them. The lab sets this. */
-  readonly templateTopic?: (DatedTopic & { readonly hasDeletedRecords?: boolean | undefined }) | undefined;
+  readonly templateTopic?: TemplateTopic | undefined;
   /** The topics of a sandbox client at its last launch, which it can outlive. The lab sets this. */
   readonly launchTopics?: readonly DatedTopic[] | undefined;
   readonly transactionTimeoutMs: number;

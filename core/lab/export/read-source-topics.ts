@@ -34,7 +34,9 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
       present: [...names, ...recorded.map(({ name }) => name)].map((name) => ({ name, createdAtMs: 0 })),
     });
   const directory =
-    !cluster && logs.files ? describeDirectory(logs.files.disk, logs.files.directory, names) : undefined;
+    !cluster && logs.files
+      ? await describeDirectory(logs.files.disk, logs.files.directory, names, task)
+      : undefined;
   const mentions = new Map(
     recording || directory?.isOwn ? await readMentions(source, recording?.history, task) : [],
   );

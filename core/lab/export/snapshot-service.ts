@@ -404,7 +404,8 @@ export class SnapshotService {
     const all = written ?? (source.lab ? [] : ((await source.readStory(task))?.notes ?? []));
     const isSelected = createTopicFilter(filter?.topics ?? null);
     const pins = all.flatMap((note) => ('seq' in note ? [] : note));
-    const history = pins.length > 0 ? from.source.getHistory(selection) : null;
+    // A time range without events has no log start offsets.
+    const history = pins.length > 0 ? from.source.getHistory({ ...selection, fromMs: null }) : null;
     const omitted: readonly Note[] = [
       ...pins.filter(
         (pin) => !isSelected(pin.topic) || choice.isNamesake(pin.topic, { seq: findPinPosition(pin) }),

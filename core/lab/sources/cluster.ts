@@ -200,6 +200,8 @@ export interface ClusterTopic {
   readonly id: string;
   /** Epoch ms, if it is known. */
   readonly createdAtMs?: number | undefined;
+  /** How many DeleteRecords requests were applied to it. Absent if there were none, or on a remote cluster. */
+  readonly deletionCount?: number | undefined;
   readonly partitionCount: number;
   /** Absent on a remote cluster, whose topic configs are not polled. */
   readonly overrides?: TopicSpec['overrides'];

@@ -12,6 +12,8 @@ import { LogDirectoryError } from './log-directory-error.ts';
 
 /** Name of the file in the data directory. Kafka ignores it. */
 export const CLUSTER_FILE = 'fencepost.json';
+/** Name of the state's copy in the folder of each of several brokers. Only exports read it. */
+export const CLUSTER_COPY_FILE = 'fencepost-cluster.json';
 const FILE_VERSION = 1;
 const CLUSTER_FORMAT = new StoredFormat(upgradeToRevision2);
 /** Limits the memory that a few bytes of an untrusted file can demand. */
@@ -51,6 +53,8 @@ export interface StoredTopic {
   readonly id: string;
   /** Epoch ms. Absent if another broker, or a version before 0.10.0, created the topic. */
   readonly createdAtMs?: number | undefined;
+  /** How many DeleteRecords requests were applied to it. Its log start offsets cannot tell them from retention. */
+  readonly deletionCount?: number | undefined;
   /** The leader epoch of each partition, incremented whenever its leader changes or restarts. */
   readonly leaderEpochs: readonly number[];
   /** Parallel to `leaderEpochs`. Absent with one broker, which leads every partition. */
@@ -116,8 +120,12 @@ export const EMPTY_CLUSTER_STATE: ClusterState = {
  * Returns the state stored in a data directory, or undefined if it has no cluster file.
  * @throws {LogDirectoryError} If the file is malformed.
  */
-export function readClusterState(disk: Disk, directory: string): ClusterState | undefined {
-  const path = `${directory}/${CLUSTER_FILE}`;
+export function readClusterState(
+  disk: Disk,
+  directory: string,
+  name = CLUSTER_FILE,
+): ClusterState | undefined {
+  const path = `${directory}/${name}`;
   return disk.exists(path) ? parseClusterState(path, readSmallFile(disk, path)) : undefined;
 }
 
@@ -183,6 +191,7 @@ export function parseClusterState(path: string, bytes: Buffer): ClusterState {
     isNonNegativeInteger(value.nextProducerId) &&
     Array.isArray(value.topics) &&
     value.topics.every(isStoredTopic) &&
+    Array.isArray(value.deletedTopicIds ?? []) &&
     hasValidMembers(value) &&
     (value.groupConfigs === undefined ||
       (Array.isArray(value.groupConfigs) && value.groupConfigs.every(isStoredGroup)));
@@ -253,11 +262,19 @@ function isStoredGroup(group: unknown): boolean {
 }
 
 function isStoredTopic(topic: unknown): boolean {
-  const { name, id, createdAtMs = 0, leaderEpochs, configs } = (topic ?? {}) as Partial<StoredTopic>;
+  const {
+    name,
+    id,
+    createdAtMs = 0,
+    deletionCount = 0,
+    leaderEpochs,
+    configs,
+  } = (topic ?? {}) as Partial<StoredTopic>;
   return (
     typeof name === 'string' &&
     typeof id === 'string' &&
     Number.isSafeInteger(createdAtMs) &&
+    isNonNegativeInteger(deletionCount) &&
     Array.isArray(leaderEpochs) &&
     leaderEpochs.every((epoch) => epoch === NO_LEADER_EPOCH || isNonNegativeInteger(epoch)) &&
     typeof configs === 'object' &&

@@ -4,7 +4,7 @@ import { EXPORTED_NAME_KINDS, type ExportedNamesView } from '#core/lab-api/views
 import { importClusterState } from '#core/log/kraft/import-state.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { type SnapshotHistory, selectHistory } from '../archive/write-archive.ts';
-import { tryReadClusterState } from '../source/directory-files.ts';
+import { findClusterState } from '../source/directory-files.ts';
 import { isCoordinatorTopic } from '../source/log-snapshot.ts';
 import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts';
 import {
@@ -77,7 +77,7 @@ async function listConfiguredGroups(
   { disk, directory }: LogDirectory,
   task: Task,
 ): Promise<readonly string[]> {
-  const stored = tryReadClusterState(disk, directory);
+  const stored = await findClusterState(disk, directory, task);
   const { state } = await importClusterState(disk, directory, { stored, task });
   return state.groupConfigs.map(({ groupId }) => groupId);
 }

@@ -3,7 +3,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import type { Task } from '#core/base/task.ts';
 import { CONSUMER_OFFSETS, isInternalTopic, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { tryReadClusterState } from '../source/directory-files.ts';
+import { findClusterState } from '../source/directory-files.ts';
 import { listRecordNames, listUsedTopics, type ScannedLogs, visitTopic } from './coordinator-records.ts';
 import { type SourceTopic, toDeletedKey } from './topic-choice.ts';
 
@@ -67,16 +67,18 @@ export async function readTopicMentions(logs: ScannedLogs, task: Task): Promise<
  * Returns the topics of a log directory. Only Fencepost's own directory shows which topics were deleted: that of another broker has no
  * creation times, and lacks the topics that are hosted elsewhere.
  */
-export function describeDirectory(disk: Disk, directory: string, names: readonly string[]) {
-  const state = tryReadClusterState(disk, directory);
+export async function describeDirectory(disk: Disk, directory: string, names: readonly string[], task: Task) {
+  const state = await findClusterState(disk, directory, task);
   const stored = new Map(state?.topics.map((topic) => [topic.name, topic]));
   // A copy of a log snapshot has unknown defaults, but its internal topics were created by Fencepost.
   const isComplete =
     state?.hasUnknownDefaults === false ||
     state?.topics.some(({ name, createdAtMs }) => isInternalTopic(name) && createdAtMs !== undefined) ===
       true;
+  // The folder of one broker lacks the logs of the topics that only others have.
+  const all = new Set([...names, ...[...stored.keys()].filter((name) => !isInternalTopic(name))]);
   return {
-    present: [...new Set(names)].map((name): PresentTopic => stored.get(name) ?? { name }),
+    present: [...all].map((name): PresentTopic => stored.get(name) ?? { name }),
     isOwn: state !== undefined && state.importedMetadataOffset === undefined,
     isDeleted: (name: string) => isComplete && !stored.has(name),
   };

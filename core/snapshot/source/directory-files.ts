@@ -1,8 +1,10 @@
 /** Generates a snapshot's checkpoint and cluster state files, restricted to the exported partitions. */
 
 import type { Disk } from '#core/base/disk.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { selectPublicConfigs } from '#core/config/broker/public-configs.ts';
+import { findLogDirectories } from '#core/inspect/read/nested-log-directory.ts';
 import type { SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import {
   CLEANER_CHECKPOINT,
@@ -13,6 +15,7 @@ import {
   readOffsetCheckpoint,
 } from '#core/log/directory/checkpoint-file.ts';
 import {
+  CLUSTER_COPY_FILE,
   CLUSTER_FILE,
   type ClusterState,
   formatClusterState,
@@ -85,16 +88,26 @@ function tryReadCleanerCheckpoint(disk: Disk, directory: string): ReadonlyMap<st
 }
 
 /**
- * Returns the stored cluster state, or undefined if it is missing or malformed: the logs are still worth
- * exporting.
+ * Returns the stored cluster state, or its copy in a broker's folder. Returns undefined if it is missing or malformed: the logs are still
+ * worth exporting.
  */
 export function tryReadClusterState(disk: Disk, directory: string): ClusterState | undefined {
   try {
-    return readClusterState(disk, directory);
+    return readClusterState(disk, directory) ?? readClusterState(disk, directory, CLUSTER_COPY_FILE);
   } catch (error) {
     if (error instanceof LogDirectoryError) return undefined;
     throw error;
   }
+}
+
+/** Like `tryReadClusterState`, but also accepts a folder that has the brokers' folders without their cluster's file. */
+export async function findClusterState(
+  disk: Disk,
+  path: string,
+  task: YieldingTask,
+): Promise<ClusterState | undefined> {
+  const [first = path] = await findLogDirectories(disk, path, task);
+  return tryReadClusterState(disk, path) ?? tryReadClusterState(disk, first);
 }
 
 /**

@@ -52,7 +52,7 @@ import {
   createCheckpointFiles,
   createClusterFile,
   createLogStartCheckpoint,
-  tryReadClusterState,
+  findClusterState,
 } from './directory-files.ts';
 import {
   createPartitionScanner,
@@ -155,7 +155,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     ...exclusions,
   ];
   const files = [
-    ...(await collectClusterFiles({ ...source, directory: firstDirectory }, isClean)),
+    ...(await collectClusterFiles(source, firstDirectory, isClean)),
     ...createCheckpoints(source, exported, isClean),
     ...ranges.flatMap((range) => [
       ...(isClean ? collectFilesAfterCleanShutdown(disk, range) : collectFilesAfterCrash(disk, range)),
@@ -232,12 +232,13 @@ function toManifestPartition({ files, summary, ...planned }: ExportRange): Snaps
 /** Returns the files that describe the directory as a whole: its IDs, its settings and the clean shutdown marker. */
 async function collectClusterFiles(
   source: DirectorySnapshotOptions,
+  directory: string,
   isClean: boolean,
 ): Promise<readonly SnapshotFile[]> {
-  const { disk, directory, nowMs, task } = source;
+  const { disk, nowMs, task } = source;
   const copy = (name: string) => referenceFileIfExists(disk, `${directory}/${name}`, name);
   const meta = readMetaProperties(disk, directory);
-  const stored = tryReadClusterState(disk, directory);
+  const stored = await findClusterState(disk, source.directory, task);
   const { state } = await importClusterState(disk, directory, {
     stored,
     task: { yieldIfDue: task.yieldIfDue },

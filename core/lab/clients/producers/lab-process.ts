@@ -9,7 +9,7 @@ import type { RecordName } from '#core/lab-api/record-template.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type { LabFailure, ProcessState, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import { dateSettings, type FindCreationTime } from '../date-settings.ts';
+import { dateSettings, type FindTopic } from '../date-settings.ts';
 import {
   type LaunchedProcess,
   LINE_CHARACTERS_MAX,
@@ -49,7 +49,7 @@ export interface LabProcessOptions {
   readonly bus: EventBus;
   /** Returns the number of a client's latest frame with this API and error code, or null. */
   readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
-  readonly findCreationTime: FindCreationTime;
+  readonly findTopic: FindTopic;
   /** Called when the producer is initialised. Returns the record after which it continues. */
   readonly takeOver: (process: LabProcess) => RecordName;
 }
@@ -113,6 +113,8 @@ export class LabProcess implements ProcessListener {
   #exit: ProcessExit | null = null;
   #isKillRequested = false;
   #isWaiting = false;
+  /** True if auto mode was started while its topic did not exist. */
+  #awaitsTopic = false;
   #ended: Promise<void> = Promise.resolve();
   #resolveEnded: () => void = () => undefined;
   #onResumed: () => void = () => undefined;
@@ -202,7 +204,7 @@ export class LabProcess implements ProcessListener {
 
   /** Publishes the settings of a process that is not launched, and marks it as dead. */
   announceStopped(): void {
-    this.settings = dateSettings(this.settings, this.#options.findCreationTime, false);
+    this.settings = dateSettings(this.settings, this.#options.findTopic, false);
     this.#publishSettings({ isLaunch: true });
     this.#transitionTo('dead');
     this.#print('settings restored; not started');
@@ -227,6 +229,7 @@ export class LabProcess implements ProcessListener {
     this.#configNotes = [];
     this.#pendingRecords = 0;
     this.#isKillRequested = false;
+    this.#awaitsTopic = false;
     this.#isWaiting = false;
     this.#ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
@@ -245,12 +248,9 @@ export class LabProcess implements ProcessListener {
 
   /** Changes auto mode without waiting: a paused or busy process applies the change later, and a dead one at its restart. */
   setAuto(changes: Partial<AutoSettings>): void {
-    this.settings = {
-      ...this.settings,
-      ...changes,
-      ...('template' in changes && { templateTopic: undefined }),
-    };
-    if ('template' in changes) this.#dateSettings();
+    this.settings = { ...this.settings, ...changes };
+    this.#awaitsTopic = 'template' in changes && this.#options.findTopic(this.settings.topic) === undefined;
+    if ('template' in changes) this.#dateTemplate();
     this.#publishSettings({ isLaunch: false });
     this.command({ kind: 'setAuto', auto: this.settings }).catch(() => undefined);
     const rate = this.settings.transactionsPerSecond;
@@ -265,10 +265,23 @@ export class LabProcess implements ProcessListener {
     this.#publishSettings({ isLaunch: false });
   }
 
+  /** Gives a template to the topic that auto mode has created for it. Until then, it belongs to the deleted topic of that name. */
+  noteCreatedTopic(topic: string): void {
+    if (!this.#awaitsTopic || this.#state !== 'running' || topic !== this.settings.topic) return;
+    this.#awaitsTopic = false;
+    this.#dateTemplate();
+    this.#publishSettings({ isLaunch: false });
+  }
+
+  #dateTemplate(): void {
+    this.settings = { ...this.settings, templateTopic: undefined };
+    this.#dateSettings();
+  }
+
   /** Only the clients of the sandbox outlive their topics. */
   #dateSettings(): void {
     if (this.workspace === 'sandbox')
-      this.settings = dateSettings(this.settings, this.#options.findCreationTime, true);
+      this.settings = dateSettings(this.settings, this.#options.findTopic, true);
   }
 
   /** Changes when a consumer or processor commits. Like `setAuto`, it does not wait for the process. */

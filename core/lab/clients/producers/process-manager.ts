@@ -25,7 +25,7 @@ export interface ProcessManagerOptions {
   readonly launcher: ProcessLauncher;
   readonly connection: LabProcessOptions['connection'];
   readonly findFrame: LabProcessOptions['findFrame'];
-  readonly findCreationTime: LabProcessOptions['findCreationTime'];
+  readonly findTopic: LabProcessOptions['findTopic'];
   /** Called before a process is launched. Throws to prevent the launch. */
   readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
 }
@@ -65,6 +65,10 @@ export class ProcessManager {
       if (type === 'log.recordsDeleted')
         options.clock.schedule(0, () => {
           for (const process of this.all()) process.noteDeletedRecords(data.topic);
+        });
+      if (type === 'topic.created')
+        options.clock.schedule(0, () => {
+          for (const process of this.all()) process.noteCreatedTopic(data.topic);
         });
       if (type !== 'topic.deleted') return;
       if (this.#countWriters(data.topic) === 0) this.recordNumbers.forgetTopic(data.topic);
@@ -129,7 +133,7 @@ export class ProcessManager {
   }
 
   #register(settings: ProducerSettings, workspace: Workspace, label?: string): LabProcess {
-    const { clock, bus, connection, findFrame, findCreationTime } = this.#options;
+    const { clock, bus, connection, findFrame, findTopic } = this.#options;
     const id = createProcessId(...this.#takeLabel(workspace, label));
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
     const process = new LabProcess({
@@ -141,7 +145,7 @@ export class ProcessManager {
       clock,
       bus,
       findFrame,
-      findCreationTime,
+      findTopic,
       takeOver: (holder) => this.recordNumbers.takeOver(holder),
     });
     this.#processes.set(id, process);

@@ -44,6 +44,7 @@ const KEPT_STATE = v.object({
         ),
         id: v.pipe(v.string(), v.regex(/^[\w-]{22}$/)),
         createdAtMs: v.optional(v.number()),
+        deletionCount: v.optional(v.number()),
         leaderEpochs: v.pipe(v.array(integerBetween(NO_LEADER_EPOCH, 2 ** 30)), v.minLength(1)),
         // One broker could never satisfy a higher minimum.
         configs: v.pipe(

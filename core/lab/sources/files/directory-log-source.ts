@@ -16,7 +16,6 @@ import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
 import { walkBatches } from '#core/inspect/pages/walk-batches.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { baseName, dirName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/transactions/transaction-log.ts';
@@ -29,6 +28,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { isFromRunningCluster } from '#core/lab-api/views/snapshot-views.ts';
+import { createLogsDisk } from '#core/snapshot/source/logs-disk.ts';
 import { readStoredGroups } from '../../views/groups/stored-groups.ts';
 import type { LoadedDirectory, LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
 import { BackgroundCheck } from './background-check.ts';
@@ -137,7 +137,7 @@ export class DirectoryLogSource implements LogSource {
    */
   static async open(options: DirectoryLogSourceOptions, path: string): Promise<DirectoryLogSource> {
     const { clock, archive } = options;
-    const disk = createSourceDisk(options.disk, path);
+    const disk = createLogsDisk(options.disk, path);
     if (archive?.view.partitions.length === 0)
       return new DirectoryLogSource({ ...options, disk }, { ...NO_LOGS, path });
     return new DirectoryLogSource({ ...options, disk }, await listSource(disk, path, new Task({ clock })));

@@ -3,7 +3,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { BrokerCluster } from '#core/broker/broker-cluster.ts';
+import { EventBus } from '#core/events/event-bus.ts';
+import { createTopic } from '#core/lab/clients/lab-clients.ts';
+import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { deleteRecords } from '../../../../support/lab/delete-records.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
@@ -43,6 +48,29 @@ async function startWithCard(changes?: Partial<ProducerSettings>) {
 async function deleteTopic({ sim }: ReplayLab): Promise<void> {
   await sim.settle(sim.lab.cluster.admin.deleteTopics(['pay']));
   await new StepLab(sim).think(10);
+}
+
+/** Returns the offsets at which the partitions of the topic end. */
+function listEnds({ sim }: ReplayLab): readonly number[] {
+  return sim.lab.cluster.metadata.partitions('pay').map(({ highWatermark }) => highWatermark);
+}
+
+/** Quits the lab, empties the topic through brokers that run without a lab, as `fencepost broker` does, and starts the lab again. */
+async function deleteRecordsWhileClosed(driver: ReplayLab): Promise<void> {
+  const { sim } = driver;
+  const { platform, directory, brokerCount } = sim.lab;
+  const partitions = listEnds(driver).map((offset, partitionIndex) => ({ partitionIndex, offset }));
+  const body = { topics: [{ name: 'pay', partitions }], timeoutMs: 1_000 };
+  await sim.settle(sim.lab.stop());
+  const bus = new EventBus(platform.clock);
+  const options = { platform, bus, directory, brokerCount, port: 9092, config: {} };
+  const cluster = await sim.settle(BrokerCluster.start(options));
+  for (const index of cluster.nodes.keys()) {
+    const request = { api: DeleteRecords, version: 2, body, port: options.port + index, clientId: 'admin' };
+    await sim.settle(sendRawRequest(platform, request));
+  }
+  await sim.settle(cluster.close());
+  await driver.relaunch();
 }
 
 /** Returns the marks in the timeline of an export. */
@@ -89,6 +117,18 @@ test.each(['pay', 'news'])(
   },
 );
 
+test('keeps a template that was set for a deleted topic, and so created the next one', async () => {
+  const { driver, process } = await startWithCard();
+  const lab = new StepLab(driver.sim);
+  await lab.press('producers.restart', { process });
+  await deleteTopic(driver);
+  const template = { key: null, value: 'MARK-new-value', headers: [] };
+  await lab.press('producers.startAuto', { process, count: 1, template, perSecond: 2 });
+  await driver.sim.waitFor(() => expect(listEnds(driver).some((end) => end > 0)).toBe(true));
+  await lab.press('producers.stopAuto', { process });
+  await expectMarks(driver, ['MARK-new-value', 'MARK-old-card']);
+});
+
 test('omits the template of an old card whose transactional ID is in use again', async () => {
   const { driver } = await startWithCard({ transactionalId: 'till' });
   await deleteTopic(driver);
@@ -98,8 +138,61 @@ test('omits the template of an old card whose transactional ID is in use again',
 
 test('omits the template of deleted records, but not one that was set afterwards', async () => {
   const { driver } = await startWithCard();
-  const ends = driver.sim.lab.cluster.metadata.partitions('pay').map(({ highWatermark }) => highWatermark);
-  await driver.sim.settle(deleteRecords(driver.sim.lab, 'pay', ends));
+  await driver.sim.settle(deleteRecords(driver.sim.lab, 'pay', listEnds(driver)));
+  await addCard(driver, 'new');
+  await expectMarks(driver, [...NEW, 'MARK-old-card']);
+});
+
+test.each([1, 3] as const)(
+  'omits the template and the notes of records that were deleted on %i brokers while the lab was closed',
+  async (brokerCount) => {
+    const driver = new ReplayLab(await SimLab.start(brokerCount));
+    await addCard(driver, 'old');
+    const partition = listEnds(driver).findIndex((end) => end > 0);
+    const notes = [{ topic: 'pay', partition, offset: 0, text: 'MARK-note' }];
+    const hasNote = async (fromMs: number | null = null) => {
+      const path = await driver.export({ fromMs, story: { title: '', description: '', notes } });
+      return Buffer.concat([...(await readEntries(path)).values()]).includes('MARK-note');
+    };
+    expect(await hasNote()).toBe(true);
+    await deleteRecordsWhileClosed(driver);
+    expect([await hasNote(), await hasNote(driver.sim.lab.clock.nowMs() + 1_000)]).toEqual([false, false]);
+    await addCard(driver, 'new');
+    await expectMarks(driver, [...NEW, 'MARK-old-card']);
+    await deleteRecordsWhileClosed(driver);
+    expect(await findMarks(driver)).toEqual(['MARK-new-card', 'MARK-old-card']);
+  },
+);
+
+test('keeps the template of records that retention removed', async () => {
+  const driver = new ReplayLab(await SimLab.start(1));
+  const { sim } = driver;
+  await sim.settle(createTopic(sim.lab, 'pay', 1, { 'retention.ms': '1000' }));
+  await addCard(driver, 'old');
+  await driver.relaunch(1, 600_000);
+  await sim.waitFor(() =>
+    expect(sim.lab.cluster.metadata.partitions('pay')[0]?.logStartOffset).toBeGreaterThan(0),
+  );
+  await expectMarks(driver, OLD);
+});
+
+test('omits the template of deleted records after a Configure dialog that was opened before', async () => {
+  const { driver, process } = await startWithCard();
+  const { settings } = driver.sim.lab.processes.get(process);
+  await driver.sim.settle(deleteRecords(driver.sim.lab, 'pay', listEnds(driver)));
+  await new StepLab(driver.sim).press('producers.configure', { process, settings });
+  await expectMarks(driver, ['MARK-old-card']);
+});
+
+test('omits the template of records that were deleted from a topic of version 0.9.0', async () => {
+  const driver = new ReplayLab(await SimLab.start(1));
+  const { sim } = driver;
+  await sim.settle(sim.lab.createTopic('pay', 1).then(() => sim.lab.stop()));
+  const path = join(sim.lab.directory, 'fencepost.json');
+  writeFileSync(path, readFileSync(path, 'utf8').replaceAll(/"createdAtMs":\d+,/g, ''));
+  await driver.relaunch();
+  await addCard(driver, 'old');
+  await sim.settle(deleteRecords(sim.lab, 'pay', listEnds(driver)));
   await addCard(driver, 'new');
   await expectMarks(driver, [...NEW, 'MARK-old-card']);
 });

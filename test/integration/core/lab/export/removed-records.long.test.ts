@@ -13,7 +13,7 @@ import { StepLab } from '../../../../support/lab/step-lab.ts';
 import { RecipeUser } from '../../../../support/recipes/recipe-user.ts';
 import { getLines, readEntries, setLines, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
 import { runCli } from '../../../../support/system/cli.ts';
-import { copyRecursively, createTestDirectory } from '../../../../support/system/files.ts';
+import { copyRecursively, createTestDirectory, toNativePath } from '../../../../support/system/files.ts';
 
 const findMarks = (contents: unknown) =>
   [...new Set(String(contents).match(/MARK-(\d|id|refund|old|new|again)/g))].sort();
@@ -199,6 +199,37 @@ test('omits deleted data on the command line, except from a segment’s copy', a
     'MARK-3',
   ]);
   expect((await run(directory, 'out.log', ...partition, '--segment', '0')).marks).toHaveLength(4);
+});
+
+test('omits deleted topics from every folder of three brokers, also of one that was down', async () => {
+  const driver = new ReplayLab(await SimLab.start(3));
+  const { sim } = driver;
+  await write(driver, 'orders', 'till', ['MARK-0']);
+  await write(driver, 'refunds', 'MARK-old', ['MARK-refund']);
+  await write(driver, 'returns', 'MARK-id', ['MARK-1']);
+  await new StepLab(sim).press('broker.stop', { nodeId: 3 });
+  await sim.settle(sim.lab.cluster.admin.deleteTopics(['refunds', 'returns']));
+  await new StepLab(sim).think(10);
+  await write(driver, 'refunds', 'MARK-new', ['MARK-again']);
+  await sim.settle(sim.lab.stop());
+  const { directory } = sim.lab;
+  const copy = createTestDirectory({ prefersMemory: true });
+  copyRecursively(join(directory, 'broker-2'), copy, (name) => !name.includes('.lock'));
+  const out = join(driver.folder, 'out.fence');
+  const remaining = ['MARK-0', 'MARK-again', 'MARK-new'];
+  for (const [source, marks] of [
+    [directory, remaining],
+    [copy, remaining],
+    [join(directory, 'broker-3'), ['MARK-0']],
+  ] as const) {
+    const { out: stdout } = await runCli('export', source, '--out', out, '--force');
+    expect(await searchSnapshot(out), source).toEqual(marks);
+    expect(stdout).not.toMatch(/not filtered|is unknown/);
+    expect(String((await readEntries(out)).get('logs/fencepost.json'))).toMatch(/"orders".*"createdAtMs"/);
+  }
+  const other = new ReplayLab(await SimLab.start(1));
+  const { id } = await other.calls['opened.open']({ path: toNativePath(directory) });
+  expect(await searchSnapshot(await other.export({ source: id, includesDeleted: false }))).toEqual(remaining);
 });
 
 test('finds the deleted topics of an adopted copy, whose broker defaults are unknown', async () => {

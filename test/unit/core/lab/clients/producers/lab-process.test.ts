@@ -17,7 +17,7 @@ async function launch(pauseMethod: 'signal' | 'pipe') {
     settings: createProducerSettings({}),
     clock,
     bus,
-    findCreationTime: () => undefined,
+    findTopic: () => undefined,
     findFrame: () => null,
     takeOver: () => ({ letter: 'x', number: 0 }),
   });
