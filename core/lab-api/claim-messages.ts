@@ -7,7 +7,7 @@ import type { ClaimOutcome, ScenarioCheckView, ScenarioVariant } from './views/s
 const en = {
   onRelease: 'On Kafka {variant} this {holds, select, true {holds} other {does not hold}}.',
   inRun: 'In this run this {holds, select, true {holds} other {does not hold}}.',
-  since: '{holds, select, true {It has held since {version}} other {It holds only from {version} on}}.',
+  since: '{holds, select, true {It first held in {version}} other {It holds only from {version} on}}.',
   until:
     '{holds, select, true {From {version} on it no longer holds} false {It held before {version}} other {It holds only before {version}}}.',
   measured: 'The figures depend on the load and on this computer.',
@@ -40,7 +40,7 @@ const en = {
 const ko: typeof en = {
   onRelease: 'Kafka {variant}에서는 이 설명이 {holds, select, true {맞습니다} other {맞지 않습니다}}.',
   inRun: '이번 실행에서는 이 설명이 {holds, select, true {맞습니다} other {맞지 않습니다}}.',
-  since: '{version}부터 맞는 설명입니다.',
+  since: '이 동작은 {version}에서 처음 적용되었습니다.',
   until:
     '{holds, select, true {{version}부터는 맞지 않습니다} false {{version} 미만에서는 맞았습니다} other {{version} 미만에서만 맞습니다}}.',
   measured: '수치는 부하와 컴퓨터에 따라 달라집니다.',
