@@ -1,19 +1,14 @@
 /** Validates the options of `fencepost verify`. */
 
-import { readFileSync, statSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import * as v from 'valibot';
-import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
-import { decodeUserText } from '#core/base/user-text.ts';
 import { parseAddress } from '#core/client/network/cluster.ts';
 import type { Guarantee, SearchFault } from '#core/lab-api/views/verify-views.ts';
-import { tryParseJson } from '#core/snapshot/archive/text-entry.ts';
 import type { ReportLanguage } from '#core/verify/format-report.ts';
 import type { UserCommands } from '#core/verify/trial/user-commands.ts';
 import type { VerifyOptions } from '#core/verify/verify-application.ts';
 import {
   listTemplates,
-  RECORD_TEMPLATE,
   RECORDS_MIN,
   TOPIC,
   WORKLOAD,
@@ -21,6 +16,7 @@ import {
   type Workload,
 } from '#core/verify/workload.ts';
 import { parsePortOption, UsageError } from './command.ts';
+import { readRecordsFile } from './user-file.ts';
 
 /** The records must fit into a log snapshot's `scenario.json`. */
 const RECORDS_KIB_MAX = 512;
@@ -122,15 +118,6 @@ export function parseWorkload(args: VerifyArguments): Workload {
   });
 }
 
-/** Runs a file operation for an option, such as `--out results`. @throws {UsageError} If it fails. */
-export function accessFile<T>(option: string, operation: () => T): T {
-  try {
-    return operation();
-  } catch (error) {
-    throw isDiskError(error) ? new UsageError(`${option}: ${describeDiskError(error).text}`) : error;
-  }
-}
-
 /** The error does not repeat the value, because a connection URL can contain a password. */
 function parseDatabase(text: string): VerifyOptions['database'] {
   const address = /[\s/@]/.test(text) ? undefined : parseAddress(text);
@@ -159,21 +146,17 @@ function parseTopic(option: string, text: string, defaultPartitions: number): Wo
 
 function readTemplates(path: string, inputs: Workload['inputs']): Workload['templates'] {
   const option = `--records ${path}`;
-  const stat = accessFile(option, () => statSync(path));
-  if (!stat.isFile() || stat.size > RECORDS_KIB_MAX * 1024)
-    throw new UsageError(`${option}: expected a file of at most ${RECORDS_KIB_MAX} KiB`);
-  const templates = accessFile(option, () => decodeUserText(readFileSync(path), path))
-    .split('\n')
-    .flatMap((line, index) => {
-      if (line.trim() === '') return [];
-      const parsed = v.safeParse(RECORD_TEMPLATE, tryParseJson(Buffer.from(line.trim())));
-      if (parsed.success) return parsed.output;
-      throw new UsageError(
-        `${option}, line ${index + 1}: expected a record such as {"key":"text","value":{"base64":"AAE="}}`,
-      );
-    });
-  if (templates.length === 0 || templates.length > WORKLOAD_LIMITS.records)
+  const { records } = readRecordsFile(path, RECORDS_KIB_MAX * 1024, { form: 'jsonRecords' });
+  if (records.length > WORKLOAD_LIMITS.records)
     throw new UsageError(`${option}: expected 1 to ${WORKLOAD_LIMITS.records} records`);
+  const templates = records.map(({ partition, headers, ...record }, index) => {
+    const byName = Object.fromEntries(headers.map(({ key, value }) => [key, value]));
+    if (partition !== undefined)
+      throw new UsageError(`${option}: record ${index + 1} has a partition, which the search must choose`);
+    if (Object.keys(byName).length < headers.length)
+      throw new UsageError(`${option}: record ${index + 1} has two headers with one name`);
+    return { ...record, headers: byName };
+  });
   const unknown = templates.find(
     ({ topic }) => topic !== undefined && !inputs.some(({ name }) => name === topic),
   );

@@ -38,7 +38,8 @@ import {
 } from './command.ts';
 import { runStoppably, sendToLab } from './lab-channel.ts';
 import { ProgressLine } from './progress-line.ts';
-import { accessFile, parseSearchOptions, parseWorkload, type VerifyArguments } from './verify-arguments.ts';
+import { accessFile } from './user-file.ts';
+import { parseSearchOptions, parseWorkload, type VerifyArguments } from './verify-arguments.ts';
 
 const EXIT_INCONCLUSIVE = 3;
 const DEFAULT_OUT = 'fencepost-verify';

@@ -6,6 +6,7 @@ import { groupBy } from '#core/base/group-by.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { TOPIC_NAME } from '#core/base/topic-partition.ts';
 import { integerBetween } from '#core/lab-api/common-schemas.ts';
+import { recordData } from '#core/lab-api/records/record-list.ts';
 import { GUARANTEES } from '#core/lab-api/views/verify-views.ts';
 import type { UserCommands } from './trial/user-commands.ts';
 import { fillPlaceholders } from './verify-host.ts';
@@ -25,14 +26,13 @@ export const TOPIC = v.object({
   partitions: integerBetween(1, WORKLOAD_LIMITS.partitions),
 });
 const TOPICS = v.pipe(v.array(TOPIC), v.maxLength(WORKLOAD_LIMITS.topics));
-const DATA = v.nullable(v.union([v.string(), v.strictObject({ base64: v.pipe(v.string(), v.base64()) })]));
 
 /** The schema of a record template. Text may contain `{id}`, `{uuid}` and `{n}`. With a `topic`, it is used only for that input topic. */
-export const RECORD_TEMPLATE = v.strictObject({
+const RECORD_TEMPLATE = v.strictObject({
   topic: v.optional(v.string()),
-  key: v.optional(DATA, null),
-  value: DATA,
-  headers: v.optional(v.record(v.string(), DATA), {}),
+  key: v.optional(recordData, null),
+  value: recordData,
+  headers: v.optional(v.record(v.string(), recordData), {}),
 });
 
 /** The schema of `Workload`, which is also read from log snapshots. */

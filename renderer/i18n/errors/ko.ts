@@ -1,5 +1,6 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
 import { abortMessagesKo } from '#core/lab/transactions/abort-messages.ts';
+import { recordMessagesKo } from '#core/lab-api/records/record-messages.ts';
 import { verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
@@ -27,6 +28,7 @@ export const errorsKo: { readonly [key: string]: string } = {
   ...decodeMessagesKo,
   ...diagnosisMessagesKo,
   ...zipMessagesKo,
+  ...recordMessagesKo,
   ...verifyMessagesKo,
   ...violationMessagesKo,
 };

@@ -2,8 +2,10 @@ import { appendFileSync, mkdirSync, truncateSync } from 'node:fs';
 import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Disk } from '#core/base/disk.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
 import type { SegmentReadFailure } from '#core/inspect/read/inspected-batch.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
+import { readRecords } from '#core/lab-api/records/read-records.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -146,6 +148,43 @@ describe('export of records as CSV or JSON', () => {
       }),
       expect.objectContaining({ transactionFirstOffset: 0, key: 'COMMIT', keyEncoding: 'marker' }),
       expect.objectContaining({ transactionFirstOffset: null, key: 'ABORT', keyEncoding: 'marker' }),
+    ]);
+  });
+
+  it.each(['csv', 'json'] as const)('reads its %s as the same records, without markers', async (format) => {
+    const binary = Buffer.from([0xf8, 0, 1]);
+    const headers = [{ key: 'trace', value: binary }];
+    const records = [
+      { timestamp: 1, key: Buffer.from('-5'), value: Buffer.from('{"이름":"a,b"}\r\n'), headers },
+      { timestamp: 1, key: Buffer.from(''), value: binary },
+      { timestamp: 1, key: null, value: null },
+    ];
+    const marker = buildMarkerBatch({
+      producerId: 7,
+      producerEpoch: 0,
+      coordinatorEpoch: 0,
+      timestamp: 2,
+      type: 'COMMIT',
+    });
+    new RecordBatch(marker).baseOffset = 3;
+    mkdirSync(harness.path('own-0'));
+    appendFileSync(
+      harness.path('own-0/00000000000000000000.log'),
+      Buffer.concat([buildBatch({ records }), marker]),
+    );
+    const [files] = findPartitions(harness.disk, harness.path('own-0'));
+    if (files === undefined) throw new Error('no partition');
+    const chunks: Buffer[] = [];
+    const options = { disk: harness.disk, files, format, fromOffset: 0, toOffset: null };
+    for await (const chunk of exportRecords({ ...options, task: harness.createTask() })) chunks.push(chunk);
+    const fileName = `own.${format}`;
+    const text = decodeUserText(Buffer.concat(chunks), fileName);
+    expect(text).toContain('marker-commit');
+    const base64 = { base64: '+AAB' };
+    expect(readRecords(text, { fileName }).records).toEqual([
+      { key: '-5', value: '{"이름":"a,b"}\r\n', headers: [{ key: 'trace', value: base64 }] },
+      { key: '', value: base64, headers: [] },
+      { key: null, value: null, headers: [] },
     ]);
   });
 

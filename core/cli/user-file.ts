@@ -1,0 +1,29 @@
+/** Reads the files that a command's options name. */
+import { readFileSync, statSync } from 'node:fs';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { MessageError } from '#core/base/message.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
+import { type ReadOptions, type ReadResult, readRecords } from '#core/lab-api/records/read-records.ts';
+import { UsageError } from './command.ts';
+
+/** Runs a file operation for an option, such as `--out results`. @throws {UsageError} If it fails. */
+export function accessFile<T>(option: string, operation: () => T): T {
+  try {
+    return operation();
+  } catch (error) {
+    if (isDiskError(error)) throw new UsageError(`${option}: ${describeDiskError(error).text}`);
+    throw error instanceof MessageError ? new UsageError(`${option}: ${error.message}`) : error;
+  }
+}
+
+/** Reads the file of `--records`. @throws {UsageError} If it is too large, or is not a list of records. */
+export function readRecordsFile(path: string, bytesMax: number, options: ReadOptions): ReadResult {
+  const option = `--records ${path}`;
+  return accessFile(option, () => {
+    const stat = statSync(path);
+    const limit = bytesMax < 2 ** 20 ? `${bytesMax / 2 ** 10} KiB` : `${bytesMax / 2 ** 20} MiB`;
+    if (!stat.isFile() || stat.size > bytesMax)
+      throw new UsageError(`${option}: expected a file of at most ${limit}`);
+    return readRecords(decodeUserText(readFileSync(path), path), { ...options, fileName: path });
+  });
+}

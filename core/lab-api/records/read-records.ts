@@ -1,0 +1,143 @@
+/** The one reader that turns a user's text into records, for the editor, `compare` and `verify`. */
+import { MessageError } from '#core/base/message.ts';
+import { isExported, isRecord, toFields, toRecords } from './record-fields.ts';
+import {
+  countDataBytes,
+  countRecordBytes,
+  LIST_BYTES_MAX,
+  LIST_MIB_MAX,
+  LIST_RECORDS_MAX,
+  type ListReading,
+  type ListRecord,
+} from './record-list.ts';
+import { recordMessage } from './record-messages.ts';
+import { createLineCounter, createLineError, requireCount, type SourceItem } from './source-item.ts';
+import { formatObject, listFields, splitJson, toText } from './split-json.ts';
+import { splitTable } from './split-table.ts';
+
+/** The user's choices. Without a `form`, the file's name and the text decide. */
+export type ReadOptions = Partial<ListReading> & { readonly fileName?: string };
+
+export interface ReadResult {
+  readonly records: readonly ListRecord[];
+  /** How the text was read. It has only the choices that apply to its form. */
+  readonly reading: ListReading;
+  /** The first record's fields or columns, any of which can be the `keyField`. */
+  readonly keyFields: readonly string[];
+}
+
+/** Matches the start of an object or of an array of records, but not that of a log line such as `[INFO]` or `[2027-01-05]`. */
+const JSON_START = /^\s*(\{\s*["}]|\[\s*([{["]|$)|\[[-+.,\deE\s]*\]\s*$)/;
+/** A key can be in an envelope, as in `payload.after.id`. */
+const KEY_DEPTH_MAX = 3;
+const KEY_FIELDS_MAX = 200;
+
+/**
+ * Reads all records of a text.
+ * @throws {MessageError} With the line and the cause, if there is no record, one cannot be read or a limit is exceeded.
+ */
+export function readRecords(text: string, options: ReadOptions = {}): ReadResult {
+  requireListSize(text.length > LIST_BYTES_MAX ? text.length : countDataBytes(text));
+  const result = chooseReader(text, options)(text, options);
+  if (result.records.length === 0) throw new MessageError(recordMessage('records.none'));
+  requireCount(result.records.length, LIST_RECORDS_MAX);
+  requireListSize(result.records.reduce((sum, record) => sum + countRecordBytes(record), 0));
+  return result;
+}
+
+/**
+ * Checks the size of a list or its file.
+ * @throws {MessageError} If it is too large.
+ */
+export function requireListSize(bytes: number): void {
+  if (bytes > LIST_BYTES_MAX)
+    throw new MessageError(recordMessage('records.tooLarge', { max: LIST_MIB_MAX }));
+}
+
+function chooseReader(text: string, { form, keySeparator, fileName = '' }: ReadOptions): typeof readLines {
+  if (form !== undefined)
+    return form === 'lines' ? readLines : form.startsWith('json') ? readJson : readTable;
+  if (keySeparator) return readLines;
+  if (/\.[ct]sv$/i.test(fileName)) return readTable;
+  return /\.(jsonl?|ndjson)$/i.test(fileName) || JSON_START.test(text) ? readJson : readLines;
+}
+
+function readJson(text: string, { form, keyField }: ReadOptions): ReadResult {
+  const items = splitJson(text.replaceAll(/\r\n?/g, '\n'));
+  const hasRecord = ({ content }: SourceItem<string>) => isRecord(listFields(content).map(([name]) => name));
+  if (form === undefined ? items.every(hasRecord) : form === 'jsonRecords') {
+    const records = items.flatMap(({ line, content }) =>
+      toRecords({ line, content: new Map(listFields(content)) }),
+    );
+    return { records, reading: { form: 'jsonRecords' }, keyFields: [] };
+  }
+  const records = items.map(({ line, content }) => {
+    const key = keyField === undefined ? 'null' : findField(content, keyField);
+    if (key === undefined) throw createKeyError(line, keyField);
+    return { key: toText(key), value: content, headers: [] };
+  });
+  const keyFields = listPaths(items[0]?.content ?? '', KEY_DEPTH_MAX).slice(0, KEY_FIELDS_MAX);
+  return { records, reading: { form: 'jsonValues', keyField }, keyFields };
+}
+
+/** Returns the dotted paths of an object's fields, outer ones first. */
+function listPaths(json: string, depth: number): string[] {
+  const fields = depth > 0 ? listFields(json) : [];
+  return [
+    ...fields.filter(([, value]) => !/^[{[]/.test(value)).map(([name]) => name),
+    ...fields.flatMap(([name, value]) => listPaths(value, depth - 1).map((path) => `${name}.${path}`)),
+  ];
+}
+
+/** Returns the text of the field at a dotted path. A name may contain dots itself. */
+function findField(json: string, path: string): string | undefined {
+  for (const [name, value] of listFields(json)) {
+    if (name === path) return value;
+    const inner = path.startsWith(`${name}.`) ? findField(value, path.slice(name.length + 1)) : undefined;
+    if (inner !== undefined) return inner;
+  }
+  return undefined;
+}
+
+function readTable(text: string, { form, keyField }: ReadOptions): ReadResult {
+  const { columns, rows } = splitTable(text);
+  const names = isExported(columns) ? columns : columns.map((name) => name.toLowerCase());
+  if (form === undefined ? isRecord(names) : form === 'tableRecords') {
+    const records = rows.flatMap(({ line, content }) =>
+      toRecords({ line, content: toFields(names, content) }),
+    );
+    return { records, reading: { form: 'tableRecords' }, keyFields: [] };
+  }
+  // Every value repeats the names of the columns, so a small table can give a huge list.
+  requireListSize(rows.length * columns.join('":"","').length);
+  const keyIndex = keyField === undefined ? -1 : columns.indexOf(keyField);
+  const records = rows.map(({ line, content }) => {
+    if (keyField !== undefined && keyIndex < 0) throw createKeyError(line, keyField);
+    const value = formatObject(columns.map((name, index) => [name, JSON.stringify(content[index])]));
+    return { key: content[keyIndex] || null, value, headers: [] };
+  });
+  return { records, reading: { form: 'tableRows', keyField }, keyFields: columns.slice(0, KEY_FIELDS_MAX) };
+}
+
+function readLines(source: string, { keySeparator }: ReadOptions): ReadResult {
+  const text = source.replaceAll(/\r\n?/g, '\n');
+  const separator = keySeparator?.replaceAll('\\t', '\t') ?? '';
+  const findLine = createLineCounter(text);
+  const records: ListRecord[] = [];
+  for (const { 0: line, index } of text.matchAll(/[^\n]+/g)) {
+    if (line.trim() === '') continue;
+    const keyEnd = line.indexOf(separator);
+    if (keyEnd < 0)
+      throw createLineError(
+        findLine(index),
+        recordMessage('records.noKeySeparator', { separator: keySeparator ?? '' }),
+      );
+    const key = separator === '' ? null : line.slice(0, keyEnd);
+    requireCount(records.push({ key, value: line.slice(keyEnd + separator.length), headers: [] }));
+  }
+  return { records, reading: { form: 'lines', keySeparator: keySeparator || undefined }, keyFields: [] };
+}
+
+function createKeyError(line: number, name = ''): MessageError {
+  return createLineError(line, recordMessage('records.noKeyField', { name }));
+}

@@ -1,0 +1,52 @@
+import { defineMessages, type Translation } from '#core/base/message.ts';
+
+/** The reasons why a text is not a list of records. */
+export const recordMessage = defineMessages({
+  'records.atLine': 'Line {line}: {reason}',
+  'records.none': 'There are no records.',
+  'records.tooMany': 'There are more than {max} records. Use a part of them.',
+  'records.tooLarge': 'The records are larger than {max} MiB. Use a part of them.',
+  'records.invalidJson': 'The JSON that starts here is not valid ({reason}).',
+  'records.textAfterJson':
+    'More text follows the JSON value. Put each value on its own line, or give a key separator.',
+  'records.openArray': 'The JSON array is not closed. The text may be incomplete.',
+  'records.notRecord':
+    'Expected a record with a value, and optionally a key, headers, a topic and a partition, such as {example}.',
+  'records.invalid.key': 'The key is not valid base64.',
+  'records.invalid.value': 'The value is not valid base64.',
+  'records.invalid.headers': 'Expected headers such as {example}.',
+  'records.invalid.topic': 'The topic is not a legal topic name.',
+  'records.invalid.partition': 'The partition is not a whole number of 0 or more.',
+  'records.noKeyField': 'There is no field "{name}" for the key.',
+  'records.noKeySeparator': 'The key separator "{separator}" is missing.',
+  'records.invalidQuotes': 'A cell has a quotation mark that is not closed or not doubled.',
+  'records.title':
+    'This row has one cell, like a title, but others have several. Remove any lines above the names of the columns.',
+  'records.repeatedColumn': 'Two columns are named "{name}". Give each column its own name.',
+  'records.cellCount': 'The number of cells is {count}, but the header on line {header} has {expected}.',
+});
+
+/** Korean templates for `recordMessage`. */
+export const recordMessagesKo: Translation<typeof recordMessage> = {
+  'records.atLine': '{line}번째 줄: {reason}',
+  'records.none': '레코드가 없습니다.',
+  'records.tooMany': '레코드가 {max}개를 넘습니다. 일부만 사용하세요.',
+  'records.tooLarge': '레코드가 {max} MiB를 넘습니다. 일부만 사용하세요.',
+  'records.invalidJson': '여기서 시작하는 JSON이 올바르지 않습니다({reason}).',
+  'records.textAfterJson':
+    'JSON 값 뒤에 다른 내용이 있습니다. 한 줄에 값을 하나씩 쓰거나 키 구분자를 지정하세요.',
+  'records.openArray': 'JSON 배열이 닫히지 않았습니다. 내용이 잘렸을 수 있습니다.',
+  'records.notRecord':
+    'value가 있는 레코드가 필요합니다. 그 밖에는 key, headers, topic, partition만 쓸 수 있습니다. 예: {example}',
+  'records.invalid.key': '키가 올바른 base64가 아닙니다.',
+  'records.invalid.value': '값이 올바른 base64가 아닙니다.',
+  'records.invalid.headers': '헤더의 형식이 올바르지 않습니다. 예: {example}',
+  'records.invalid.topic': '토픽 이름으로 쓸 수 없는 값입니다.',
+  'records.invalid.partition': '파티션은 0 이상의 정수여야 합니다.',
+  'records.noKeyField': '키로 쓸 "{name}" 필드가 없습니다.',
+  'records.noKeySeparator': '키 구분자("{separator}")가 없습니다.',
+  'records.invalidQuotes': '셀의 큰따옴표가 닫히지 않았거나 두 번 겹쳐 쓰이지 않았습니다.',
+  'records.title': '이 행은 제목처럼 셀이 하나인데 다른 행은 여러 개입니다. 열 이름 위에 있는 줄을 지우세요.',
+  'records.repeatedColumn': '이름이 "{name}"인 열이 두 개입니다. 열마다 다른 이름을 붙이세요.',
+  'records.cellCount': '셀이 {count}개인데, {header}번째 줄의 머리글은 {expected}개입니다.',
+};
