@@ -75,7 +75,7 @@
           {#if index === 0}
             <b>{t('fault.count', { count: rules.length })}</b>
           {/if}
-          {describeFault(fault, t)}
+          {describeFault(fault, labWindow.labStore.sandboxProcesses, t)}
         </p>
         {#if index === 0 && rules.length > 1}
           <Button

@@ -1,9 +1,12 @@
 /** Builds fault injection rules from the editor’s fields, and formats active rules for display. */
+
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { FaultChoicesView, FaultsView } from '#core/lab-api/views/fault-views.ts';
+import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
+import { formatClientName } from '../../drawings/system/client-labels.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 
 type Rule = InputOf<'faults.add'>;
@@ -44,14 +47,17 @@ export function holdsReplication({ rule: { match } }: Fault): boolean {
   return match.fromBroker === true && match.api === HOLD_REPLICATION.match.api;
 }
 
-/** Describes an active rule in one line. */
-export function describeFault(fault: Fault, t: Translate): string {
-  const { match, action, process, when = { kind: 'once' } } = fault.rule;
+/** Describes an active rule in one line. One of the lab's `processes` is named as on its card, which does not show its client.id. */
+export function describeFault(fault: Fault, processes: readonly ProcessView[], t: Translate): string {
+  const { match, action, when = { kind: 'once' } } = fault.rule;
+  const own = processes.find(({ clientId }) => clientId === match.clientId);
+  const process = fault.rule.process ?? own?.id;
   const client =
     process && match.clientId ? `${match.clientId} (${toProcessLabel(process)})` : match.clientId;
   if (holdsReplication(fault)) return t('fault.pending.replication');
   const preset = holdsOffsetCommit(fault) ? 'offsetCommit' : findPreset(fault)?.kind;
-  if (preset !== undefined) return t(`fault.pending.${preset}`, { client: client ?? '' });
+  if (preset !== undefined)
+    return t(`fault.pending.${preset}`, { client: own ? formatClientName(own, t) : (client ?? '') });
   const conditions = Object.entries({
     'client.id': client,
     topic: match.topic,

@@ -68,7 +68,8 @@ export const sandboxEn = {
   'compose.tombstoneHint':
     'Sends the key with a null value, which deletes it in a compacted topic. {placeholder} is the number of the last record.',
   'compose.flushHint': 'Sends buffered batches now, without waiting for linger.ms',
-  'compose.placeholderHint': '{placeholder} is the record’s number, and {letter} is this producer’s letter.',
+  'compose.placeholderHint':
+    '{placeholder} is the record’s number. {letter} is a letter that differs for each producer of a topic.',
   'compose.next': 'next',
   'compose.edit': 'Edit the key and the value',
   'compose.recordsPerSend': 'records per send',

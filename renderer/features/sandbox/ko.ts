@@ -68,7 +68,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '값이 null인 레코드를 보냅니다. 컴팩션 토픽에서는 그 키가 삭제됩니다. {placeholder} 자리에는 마지막 레코드의 번호가 들어갑니다.',
   'compose.flushHint': 'linger.ms를 기다리지 않고 대기 중인 배치를 보냅니다',
   'compose.placeholderHint':
-    '{placeholder} 자리에는 레코드 번호가, {letter} 자리에는 이 프로듀서의 글자가 들어갑니다.',
+    '{placeholder} 자리에는 레코드 번호가, {letter} 자리에는 같은 토픽의 프로듀서마다 다른 글자가 들어갑니다.',
   'compose.next': '다음',
   'compose.edit': '키와 값 편집',
   'compose.recordsPerSend': '개씩 전송',

@@ -23,7 +23,8 @@ export const transactionsEn = {
   'transactions.openFor': '{age} s of {timeout} s',
   'transactions.noLabProcess': 'no lab process',
   'transactions.tombstone': 'tombstone',
-  'transactions.version': 'schema v{version}, TV{protocol}',
+  // Kafka stores 0 under TV1, and also under TV2 until a producer's first transaction.
+  'transactions.version': 'schema v{version}{protocol, select, 0 {} other {, TV{protocol}}}',
   'transactions.col.state': 'state',
   'transactions.col.openFor': 'age / timeout',
   'transactions.col.note': 'note',
@@ -42,7 +43,7 @@ export const transactionsEn = {
   'inspector.transaction.pidEpoch': 'PID, current epoch',
   'inspector.transaction.updatedAt': 'last change',
   'inspector.transaction.rules':
-    '{version, select, 2 {transaction.version 2 (KIP-890)} other {transaction.version {version} (before KIP-890)}}',
+    '{version, select, 2 {transaction.version 2 (KIP-890)} other {transaction.version 0 or 1 (before KIP-890)}}',
   'inspector.transaction.protocol': 'client protocol',
   'inspector.epoch': 'Epoch {epoch}',
   'inspector.epoch.heldBy': 'last held by',

@@ -25,7 +25,7 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'transactions.openFor': '{age}초(제한 {timeout}초)',
   'transactions.noLabProcess': '실습 프로세스 없음',
   'transactions.tombstone': '툼스톤',
-  'transactions.version': '스키마 v{version}, 트랜잭션 버전 {protocol}',
+  'transactions.version': '스키마 v{version}{protocol, select, 0 {} other {, 트랜잭션 버전 {protocol}}}',
   'transactions.col.state': '상태',
   'transactions.col.openFor': '경과 / 타임아웃',
   'transactions.col.note': '비고',
@@ -44,7 +44,7 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'inspector.transaction.pidEpoch': 'PID, 현재 에포크',
   'inspector.transaction.updatedAt': '마지막 변경',
   'inspector.transaction.rules':
-    '{version, select, 2 {트랜잭션 버전 2(KIP-890)} other {트랜잭션 버전 {version}(KIP-890 이전)}}',
+    '{version, select, 2 {트랜잭션 버전 2(KIP-890)} other {트랜잭션 버전 0 또는 1(KIP-890 이전)}}',
   'inspector.transaction.protocol': '클라이언트 프로토콜',
   'inspector.epoch': '에포크 {epoch}',
   'inspector.epoch.heldBy': '마지막으로 사용한 프로듀서',
