@@ -32,6 +32,7 @@ const CONFIG: Field<{ readonly [key: string]: string }> = {
 /** The settings of a lab process, as in `ProducerSettings`. */
 export const PROCESS_SETTINGS = {
   name,
+  hasOwnName: optional(flag),
   transactionalId: nullable(name),
   topic: name,
   recordsPerTransaction: integer,

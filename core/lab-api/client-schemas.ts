@@ -33,6 +33,7 @@ const datedTopic = { name: topic, createdAtMs: integerBetween(0, Number.MAX_SAFE
 /** `ProducerSettings` without `consumer`. */
 export const producerSettings = object({
   name: pipe(string(), maxLength(200)),
+  hasOwnName: optional(boolean()),
   transactionalId: nullable(transactionalId),
   topic,
   recordsPerTransaction: integerBetween(1, 10_000),

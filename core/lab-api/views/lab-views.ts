@@ -216,6 +216,8 @@ export type ProducerSettings = {
   /** If set, the process is a consumer, or a processor that writes its output to `topic`. */
   readonly consumer?: ConsumerSettings | undefined;
   readonly name: string;
+  /** True if the user chose `name`. The diagrams show no name that the lab suggested. */
+  readonly hasOwnName?: boolean | undefined;
   readonly transactionalId: string | null;
   readonly topic: string;
   readonly recordsPerTransaction: number;

@@ -250,6 +250,8 @@ export type SequenceClient = {
   readonly clientId: string;
   /** The ID of its lab process, or null if it has none. */
   readonly processId: string | null;
+  /** The name that the user gave its lab process. */
+  readonly ownName?: string;
   /** `instance` is a challenge's program, whatever it has done so far. */
   readonly role: 'producer' | 'consumer' | 'processor' | 'client' | 'instance';
   /** The latest PID that it sent or received: −1 if it produces without one, null if unknown. */

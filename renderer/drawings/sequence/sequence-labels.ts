@@ -116,13 +116,13 @@ export function listOmissions(
 /** Returns the header labels of the lifelines, from left to right. */
 export function describeLifelines({ clients, roles }: SequenceView, t: Translate): readonly SequenceLabel[] {
   return [
-    ...clients.map(({ clientId, processId, role, producerId }) => {
+    ...clients.map(({ clientId, processId, ownName, role, producerId }) => {
       const label = toProcessLabel(processId) ?? clientId;
       const pid = producerId !== null && (producerId < 0 ? t('sequence.noPid') : `PID ${producerId}`);
       const name = t(`sequence.role.${role}`);
       return label === clientId
         ? { title: clientId || name, detail: pid || name }
-        : { title: `${name} ${label}`, detail: pid || clientId };
+        : { title: `${name} ${label}`, detail: pid || clientId, remark: ownName };
     }),
     ...roles.map(({ role, subjects, nodeIds }) => ({
       title: t(role === 'leader' && subjects.length === 0 ? 'sequence.broker' : `sequence.role.${role}`),

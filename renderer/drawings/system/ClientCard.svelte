@@ -4,6 +4,7 @@
   import type { Snippet } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ClientSummary } from '#core/lab-api/views/client-views.ts';
+  import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
   import type { ProducerCall } from '#core/lab-api/views/protocol-views.ts';
   import type { SystemNode } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -21,7 +22,7 @@
   } from './client-labels.ts';
 
   interface Props {
-    readonly client: ClientSummary;
+    readonly client: ClientSummary & { readonly settings?: ProducerSettings | null };
     readonly node?: SystemNode;
     /** Replaces the name that its role and label give it. */
     readonly title?: string | undefined;
@@ -38,7 +39,7 @@
     /** Makes the header a button. */
     readonly onSelect?: (() => void) | undefined;
     readonly children?: Snippet;
-    /** Shortens the name among those of the other cards. */
+    /** Shortens its names among those of the other cards. */
     readonly shortenName?: FitLabel;
   }
 
@@ -99,6 +100,9 @@
     </button>
   {:else}
     <div class="header">{@render header()}</div>
+  {/if}
+  {#if client.settings?.hasOwnName}
+    <p class="own-name"><Label text={client.settings.name} shorten={shortenName} /></p>
   {/if}
   {#if !isOneLine}
     {#if isTransactional && client.status !== 'stopped'}
@@ -187,6 +191,15 @@
     white-space: nowrap;
     color: var(--text-3);
     font-size: var(--fs-dense);
+  }
+  .own-name {
+    margin-block: -6px 4px;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    line-height: 1.2;
+  }
+  .open .own-name {
+    margin-block: calc(2px - var(--card-gap, 6px)) -2px;
   }
   .status {
     display: flex;

@@ -97,7 +97,10 @@
   );
   const titles = $derived(
     new Labels(
-      clients.map((each) => formatClientName(each, t)),
+      clients.flatMap((each) => [
+        formatClientName(each, t),
+        ...(each.settings?.hasOwnName ? [each.settings.name] : []),
+      ]),
       'name',
     ),
   );

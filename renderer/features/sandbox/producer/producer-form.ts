@@ -92,6 +92,7 @@ export function toSettings(form: ProducerForm, base: ProducerSettings): Producer
   return {
     ...base,
     name: form.name.trim(),
+    ...(form.name.trim() !== base.name && { hasOwnName: true }),
     topic: form.topic,
     transactionalId: form.isTransactional ? form.transactionalId.trim() : null,
     transactionTimeoutMs: form.isTransactional ? Number(form.transactionTimeout) : base.transactionTimeoutMs,

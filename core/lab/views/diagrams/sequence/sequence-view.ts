@@ -44,10 +44,14 @@ export function buildSequenceView(
   const current = state && live?.transaction(state.transactionalId);
   const logs = listLogTails(history, scope);
   return {
-    clients: participants.clients.map((client, index) => ({
-      ...client,
-      producerId: findProducerId(all, index),
-    })),
+    clients: participants.clients.map((client, index) => {
+      const { settings } = history.processes.find(client.processId ?? '', at) ?? {};
+      return {
+        ...client,
+        ...(settings?.hasOwnName && { ownName: settings.name }),
+        producerId: findProducerId(all, index),
+      };
+    }),
     omittedClients: participants.omittedClients,
     roles: listRoles(participants, items, findRoleBrokers(history, participants, at)),
     startedAtMs: (source === undefined ? undefined : all[0]?.atMs) ?? startedAtMs,

@@ -67,3 +67,10 @@ it('distinguishes a null key from an empty one, and names an invalid field', () 
   for (const field of ['count', 'headers', 'rate'])
     expect(parseDraft({ ...draft, [field]: '0' })).toBe(field);
 });
+
+it('records that the user chose a name, and keeps that when the producer is configured', () => {
+  const form = toForm(DEFAULT_SETTINGS, 'tx');
+  expect(toSettings(form, DEFAULT_SETTINGS).hasOwnName).toBeUndefined();
+  const named = toSettings({ ...form, name: 'order-svc-pod-7f9c' }, DEFAULT_SETTINGS);
+  expect(toSettings(toForm(named, 'tx'), named).hasOwnName).toBe(true);
+});
