@@ -43,6 +43,7 @@ export type BatchProgress = {
 export interface ProducerBatch extends Stamp {
   /** The batch number within this producer, starting at 1. */
   readonly number: number;
+  readonly topic: string;
   readonly partition: number;
   readonly progress: Timeline<BatchProgress>;
   /** Its first few records. Empty for a batch created by a split. */

@@ -67,7 +67,8 @@ export class Accumulators {
   #onCreated({ seq, atMs, data }: LabEvent<'producer.batchCreated'>): void {
     const progress = new Timeline<BatchProgress>();
     progress.set(seq, EMPTY_BATCH);
-    const batch = { seq, atMs: atMs - data.ageMs, number: data.batch, partition: data.partition, progress };
+    const { topic, partition } = data;
+    const batch = { seq, atMs: atMs - data.ageMs, number: data.batch, topic, partition, progress };
     this.#getOrCreate(data.process)?.batches.push({ ...batch, records: [] });
   }
 

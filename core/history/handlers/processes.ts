@@ -7,6 +7,8 @@ import { countBy, PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline
 
 /** The number of a process's latest lines that are listed. Kept small, because views are read many times per second. */
 const LINES_MAX = 80;
+/** The number of a process's topics that are followed. */
+const TOPICS_MAX = 20;
 
 type Configuration = EventPayload<'process.configured'>;
 type Line = Stamp & Pick<EventPayload<'process.output'>, 'text' | 'tone' | 'frame'>;
@@ -41,6 +43,8 @@ export interface Process extends Pick<Configuration, 'workspace' | 'clientId' | 
   /** Undefined unless it is a live consumer or processor that has polled. */
   readonly member: MemberStatus | undefined;
   readonly consumption: Consumption;
+  /** The existing topics of its batches, and of those of the instances that it continues, in order of first use. */
+  readonly writtenTopics: readonly string[];
   /** Shared by all positions; see `listOutput`. */
   readonly lines: Line[];
 }
@@ -87,6 +91,7 @@ export class Processes {
     else if (type === 'process.counted')
       this.#update(event, { pendingRecords: data.pendingRecords, lastRecord: data.lastRecord });
     else if (type === 'process.polled') this.#onPolled(event);
+    else if (type === 'producer.batchCreated') this.#onBatchCreated(event);
     else if (type === 'process.removed') this.#processes.set(data.process, seq, undefined);
     else if (type === 'process.output') this.find(data.process)?.lines.push({ seq, atMs, ...data });
     else if (type === 'process.signalled')
@@ -95,12 +100,7 @@ export class Processes {
       const hasEnded = data.state === 'dead' || data.state === 'fenced';
       const failedSeq = this.find(data.process)?.failedSeq ?? (data.state === 'fenced' ? seq : undefined);
       this.#update(event, { change: data, sinceMs: atMs, failedSeq, ...(hasEnded && { member: undefined }) });
-    } else if (type === 'topic.deleted') {
-      // A new topic of the same name reuses the offsets.
-      for (const { id, settings } of this.list())
-        if (settings.consumer?.topic === data.topic)
-          this.#update({ seq, data: { process: id } }, { consumption: createConsumption() });
-    }
+    } else if (type === 'topic.deleted') this.#onTopicDeleted(event);
   }
 
   trim(firstSeq: Seq): void {
@@ -122,8 +122,31 @@ export class Processes {
     const recordsPerSecond = toRecordRate(settings);
     if (!isLaunch && recordsPerSecond !== toRecordRate(this.find(id)?.settings ?? settings))
       this.#add({ kind: 'autoSendChanged', seq, atMs, processId: id, recordsPerSecond });
-    const identity = { id, workspace, clientId, pauseMethod, settings };
+    const { topic, transactionalId } = settings;
+    // A second instance ends the transaction of the first, so it is drawn with the same topics before it writes.
+    const continued =
+      this.find(id) ??
+      this.list().findLast((each) => transactionalId && each.settings.transactionalId === transactionalId);
+    const writtenTopics = continued?.settings.topic === topic ? continued.writtenTopics : [];
+    const identity = { id, workspace, clientId, pauseMethod, settings, writtenTopics };
     this.#processes.set(id, seq, { ...earlier, ...identity, ...(isLaunch && launching) });
+  }
+
+  #onBatchCreated(event: LabEvent<'producer.batchCreated'>): void {
+    const { process: processId, topic } = event.data;
+    const topics = this.find(processId)?.writtenTopics ?? [];
+    if (topics.length < TOPICS_MAX && !topics.includes(topic))
+      this.#update(event, { writtenTopics: [...topics, topic] });
+  }
+
+  #onTopicDeleted({ seq, data: { topic } }: LabEvent<'topic.deleted'>): void {
+    for (const { id, settings, writtenTopics } of this.list()) {
+      const event = { seq, data: { process: id } };
+      // A new topic of the same name reuses the offsets.
+      if (settings.consumer?.topic === topic) this.#update(event, { consumption: createConsumption() });
+      if (writtenTopics.includes(topic))
+        this.#update(event, { writtenTopics: writtenTopics.filter((each) => each !== topic) });
+    }
   }
 
   #onPolled(event: LabEvent<'process.polled'>): void {
@@ -144,6 +167,17 @@ export class Processes {
     const process = this.find(data.process);
     if (process !== undefined) this.#processes.set(process.id, seq, { ...process, ...changes });
   }
+}
+
+/** Returns the topics that a process has written to or, until then, the one in its settings. A consumer has none. */
+export function listOutputTopics({ settings, writtenTopics }: Process): readonly string[] {
+  if (settings.consumer?.role === 'consumer') return [];
+  return writtenTopics.length > 0 ? writtenTopics : [settings.topic];
+}
+
+/** Returns the topics that a process reads and writes, its input first. */
+export function listUsedTopics(process: Process): readonly string[] {
+  return [...new Set([process.settings.consumer?.topic ?? [], listOutputTopics(process)].flat())];
 }
 
 /** Returns the latest lines that a process had printed at a position, including the signals that it was sent. */

@@ -273,6 +273,8 @@ export type ProcessView = ClientSummary & {
   readonly name: string;
   readonly role: ClientRole;
   readonly clientId: string;
+  /** The topics that it has written to or, until then, the one in its settings. Empty for a consumer. */
+  readonly outputTopics: readonly string[];
   /** Absent for a producer. */
   readonly consumption?: ConsumptionView | undefined;
   /** Why the epoch that the process holds is no longer valid. */

@@ -31,6 +31,17 @@ export const CONDITION_NAMES = [
 /** The recorded values that fill the placeholders of a message. */
 export type NarrationValues = { readonly [name: string]: string | number };
 
+/** Returns a moment's values without the topics of its transaction, unless both of those that it names are included. */
+export function omitTransactionTopics(
+  values: NarrationValues,
+  includesTopic: (topic: string) => boolean,
+): NarrationValues {
+  const { firstTopic, secondTopic, topicCount, ...others } = values;
+  return [firstTopic, secondTopic].every((topic) => topic === undefined || includesTopic(String(topic)))
+    ? values
+    : others;
+}
+
 /** A state that lasts at a position. */
 export type Condition = { readonly name: (typeof CONDITION_NAMES)[number]; readonly values: NarrationValues };
 

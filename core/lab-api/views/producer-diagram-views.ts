@@ -9,6 +9,7 @@ export type AppendedRecordView = EventPayload<'producer.recordAppended'>;
 /** A batch as its producer reported it. */
 export type ProducerBatchView = BatchProgress & {
   readonly batch: number;
+  readonly topic: string;
   readonly partition: number;
   readonly createdAtMs: number;
   /** The position at which it was first sent, or else created. */
@@ -22,6 +23,7 @@ export type ProducerBatchView = BatchProgress & {
 
 /** A partition's batches. A split batch is represented by its parts. */
 export type PartitionQueueView = {
+  readonly topic: string;
   readonly partition: number;
   /** The newest batch that waits to be sent, or that was waiting when the process ended. */
   readonly waiting: ProducerBatchView | null;
@@ -35,6 +37,7 @@ export type PartitionQueueView = {
 
 /** One producer at a position in the recorded events. All lists are bounded and ordered oldest first. */
 export type ProducerDiagramView = {
+  /** The topic of the latest record, to which `partitionCount` and `stickyRuns` refer. */
   readonly topic: string;
   readonly accumulator: EventPayload<'producer.accumulatorChanged'>;
   /**
@@ -48,8 +51,10 @@ export type ProducerDiagramView = {
     readonly record: AppendedRecordView;
     readonly batch: ProducerBatchView;
   }[];
-  /** The most recently used partitions, in partition order. */
+  /** The most recently used partitions, ordered by topic and partition. */
   readonly queues: readonly PartitionQueueView[];
+  /** The number of the other partitions of the producer's topics. */
+  readonly otherPartitions: number;
   /** The number of records that `queues` does not count: those of other partitions, and of batches that were not recorded. */
   readonly otherRecords: number;
   readonly partitionCount: number;

@@ -42,6 +42,11 @@ export type SystemClient = ClientSummary & {
   readonly consumption: Pick<ConsumptionView, 'receivedCount' | 'records'> | null;
 };
 
+/** Returns the topics that a client writes to. Of an external processor's, only the last is certainly an output. */
+export function listClientOutputs({ role, topics }: SystemClient): readonly string[] {
+  return role === 'consumer' ? [] : role === 'producer' ? topics : topics.slice(-1);
+}
+
 /** An epoch bump. Its cause is `initTransactions` instead of `newInstance` if a producer may have renewed its own epoch (KIP-360). */
 export type EpochRise = Pick<EpochHistoryEntry, 'epoch' | 'processId'> & {
   readonly cause: EpochHistoryEntry['cause'] | 'newInstance';

@@ -77,8 +77,10 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
   const writers = lab.processes
     .all()
     .filter(
-      ({ workspace, settings }) =>
-        workspace === 'sandbox' && settings.topic === topic && settings.consumer?.role !== 'consumer',
+      ({ id, workspace, settings }) =>
+        workspace === 'sandbox' &&
+        settings.consumer?.role !== 'consumer' &&
+        (settings.topic === topic || lab.history.processes.find(id)?.writtenTopics.includes(topic)),
     );
   const isStepping = writers.some(({ id }) => isStepped(lab.history, id, PRESENT));
   await Promise.all(writers.map((process) => lab.processes.remove(process)));

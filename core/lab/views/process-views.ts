@@ -1,6 +1,6 @@
 /** The views of the lab's processes and of external clients. */
 import { unreachable } from '#core/base/assert.ts';
-import { listOutput, type Process } from '#core/history/handlers/processes.ts';
+import { listOutput, listOutputTopics, type Process } from '#core/history/handlers/processes.ts';
 import type { ProcessState, ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { LabState } from '../sources/lab-state.ts';
 import { compareEpoch, findProcessStatus } from './client-status.ts';
@@ -29,6 +29,7 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
     name: settings.name,
     role: settings.consumer?.role ?? 'producer',
     clientId,
+    outputTopics: listOutputTopics(process),
     consumption: toConsumptionView(process, metadata),
     fencing: reported && history.epochs.findFencing(reported.producerId, reported.producerEpoch, at),
     osPid,

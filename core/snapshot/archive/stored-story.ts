@@ -5,7 +5,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { listDrawnTopics } from '#core/lab-api/run-name.ts';
 import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
-import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
+import { type NarrationValues, omitTransactionTopics } from '#core/lab-api/views/moment-views.ts';
 import type { SnapshotCheck, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import {
   findPinPosition,
@@ -80,7 +80,7 @@ export function selectStory(
   return { ...rest, notes, steps: exported, recipes };
 }
 
-/** Removes excluded names from a projected step's condition and, if it also draws a selected topic, from its figure. */
+/** Removes excluded names from a projected step's text and, if it also draws a selected topic, from its figure. */
 function narrowStep(
   step: StoryStep,
   isSelected: (topic: string) => boolean,
@@ -95,7 +95,8 @@ function narrowStep(
     return topics.length === 0 ? panel : { ...panel, topics, partitions };
   });
   const isAllowed = names === undefined || listNames(step.narration.condition).every(names.allows);
-  const narration = isAllowed ? step.narration : { ...step.narration, condition: null };
+  const values = omitTransactionTopics(step.narration.values, isSelected);
+  const narration = { ...step.narration, values, ...(!isAllowed && { condition: null }) };
   return { ...step, narration, figure: { ...step.figure, panels } };
 }
 

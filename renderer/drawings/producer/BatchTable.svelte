@@ -5,7 +5,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import Table from '../../ui/table/Table.svelte';
-  import { createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
+  import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import { formatBatchResult } from './batch-labels.ts';
 
   interface Props {
@@ -17,7 +17,11 @@
 
   const { batches, count, onSelect }: Props = $props();
   const text = useText();
+  const hasSeveralTopics = $derived(batches.some(({ topic }) => topic !== batches[0]?.topic));
   const columns: readonly TableColumn<ProducerBatchView>[] = $derived([
+    ...(hasSeveralTopics
+      ? [createMonoColumn<ProducerBatchView>(text.t('batches.topic'), ({ topic }) => topic)]
+      : []),
     createNumberColumn(text.t('batches.partition'), ({ partition }) => partition),
     createNumberColumn(text.t('batches.records'), ({ recordCount }) => formatCount(recordCount)),
     createNumberColumn(text.t('batches.size'), ({ sentBytes, filledBytes }) =>

@@ -3,14 +3,14 @@
 
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import type { Snippet } from 'svelte';
-  import { partitionName } from '#core/base/topic-partition.ts';
+  import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import Label from '../labels/Label.svelte';
-  import { fitPartition } from '../labels/labels.ts';
+  import { Labels } from '../labels/labels.ts';
   import { joinNames } from '../object-names.ts';
   import AppendedRecord from './AppendedRecord.svelte';
   import BufferGauge from './BufferGauge.svelte';
@@ -33,7 +33,17 @@
   const { view, nowMs, onSelectBatch, onSelectRequest, onOpenOmitted, configure }: Props = $props();
   const draws = useLayers();
   const { t } = useText();
-  const rules = $derived([...new Set(view.records.map(({ record }) => record.rule))]);
+  const rules = $derived(
+    new Set(
+      view.records.map(({ record }) => t(`batches.rule.${record.rule}`, { count: record.partitionCount })),
+    ),
+  );
+  const topicLabels = $derived(
+    new Labels(
+      view.queues.map(({ topic }) => topic),
+      'name',
+    ),
+  );
   const latest = $derived(view.records.at(-1));
   const { lingerMs, batchSize, compressionType } = $derived(view.accumulator);
 </script>
@@ -61,7 +71,7 @@
     <b class="stage" style:grid-row="partitioner">{t('batches.partitioner')}</b>
     <div class="partitioner">
       {#each rules as rule (rule)}
-        <span>{t(`batches.rule.${rule}`, { count: view.partitionCount })}</span>
+        <span>{rule}</span>
       {:else}
         {t('batches.noRule')}
       {/each}
@@ -72,19 +82,21 @@
   {/if}
   <b class="stage" style:grid-row="buffer">{t('buffer.name')}</b>
   <b class="stage" style:grid-row="sent">{t('batches.sent')}</b>
-  {#each view.queues as { partition, waiting, queuedRecords, sent, earlier }, index (partition)}
-    {@const name = partitionName({ topic: view.topic, partition })}
+  {#each view.queues as queue, index (partitionName(queue))}
+    {@const { waiting, queuedRecords, sent, earlier } = queue}
+    {@const name = partitionName(queue)}
+    {@const arriving = latest && isSamePartition(latest.record, queue) ? latest : undefined}
     <div class="column" data-partition={name} style:--column={index + 2}>
       {#if draws('partitioner')}
-        <p class="arrow" data-seq={latest?.record.partition === partition ? latest.seq : undefined}>
-          {#if latest?.record.partition === partition}
+        <p class="arrow" data-seq={arriving?.seq}>
+          {#if arriving}
             <ArrowDown size={20} aria-hidden="true" />
-            <code class="truncate"><AppendedRecord record={latest.record} {view} /></code>
+            <code class="truncate"><AppendedRecord record={arriving.record} {view} /></code>
           {/if}
         </p>
       {/if}
       <div class="buffer" data-names={joinNames(name)}>
-        <b><Label text={name} shorten={fitPartition} /></b>
+        <b><Label text={name} shorten={topicLabels.fitPartition} /></b>
         {@render omitted(t('batches.records'), queuedRecords, 'earlier')}
         {#if waiting}
           <WaitingBatch {view} batch={waiting} {nowMs} />
@@ -121,7 +133,7 @@
     </div>
   {/each}
   <div class="line" style:grid-row="rest">
-    {@render omitted(t('batches.partitions'), view.partitionCount - view.queues.length, 'more')}
+    {@render omitted(t('batches.partitions'), view.otherPartitions, 'more')}
     {@render omitted(
       t('batches.records'),
       view.otherRecords,

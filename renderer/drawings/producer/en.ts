@@ -72,6 +72,7 @@ export const producerDiagramEn = {
   'batches.exhausted': 'send() failed after max.block.ms: BufferExhaustedException',
   'batches.wait': 'Batch wait',
   'batches.totals': 'Records: {sentRecords, number} sent, {waitingRecords, number} waiting.',
+  'batches.topic': 'Topic',
   'batches.partition': 'Partition',
   'batches.size': 'Batch size',
   'batches.closeReason': 'Why the batch closed',

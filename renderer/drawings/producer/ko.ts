@@ -73,6 +73,7 @@ export const producerDiagramKo: Record<keyof typeof producerDiagramEn, string> =
   'batches.exhausted': 'max.block.ms가 지나 send() 실패: BufferExhaustedException',
   'batches.wait': '배치 대기',
   'batches.totals': '레코드 {sentRecords, number}개 전송, {waitingRecords, number}개 대기.',
+  'batches.topic': '토픽',
   'batches.partition': '파티션',
   'batches.size': '배치 크기',
   'batches.closeReason': '배치가 닫힌 이유',

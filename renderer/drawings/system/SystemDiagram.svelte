@@ -160,7 +160,9 @@
     return new Map<string, { readonly isOpen: boolean; readonly partition?: number }>();
   });
   /** While stepping, a processor's output comes first, because its messages go there. */
-  const ownTopics = $derived((view.protocol ? selected?.topics.toReversed() : selected?.topics) ?? []);
+  const ownTopics = $derived(
+    (view.protocol && selected?.role !== 'producer' ? selected?.topics.toReversed() : selected?.topics) ?? [],
+  );
   const topics = $derived([
     ...ownTopics.flatMap((name) => view.topics.find((topic) => topic.name === name) ?? []),
     ...view.topics.filter(({ name }) => !ownTopics.includes(name)),
@@ -195,15 +197,23 @@
   const producers = $derived(view.clients.filter(({ role }) => role === 'producer' || role === 'processor'));
   const others = $derived(view.clients.filter(({ role }) => role === null));
   const consumers = $derived(view.clients.filter(({ role }) => role === 'consumer'));
-  /** The last open topic or, while stepping, the first, if no consumer reads it and all its lanes are loaded. */
+  /** The last open topic or, while stepping, the first. If that is a producer's, two of its topics are compared. */
+  const previewed = $derived.by(() => {
+    const open = topics.filter(({ name }) => isOpen(name));
+    const topic = open.at(view.protocol ? 0 : -1);
+    const own = open.filter(({ name }) => selected?.role === 'producer' && ownTopics.includes(name));
+    if (topic === undefined) return [];
+    return own.includes(topic) ? own.slice(0, 2) : [topic];
+  });
+  /** The previewed topics that no consumer reads, and whose lanes are all loaded. */
   const unread = $derived.by(() => {
-    const topic = topics.filter(({ name }) => isOpen(name)).at(view.protocol ? 0 : -1);
-    if (!draws('consumers') || topic?.partitionCount !== listLanes(topic?.name).length) return undefined;
     // Beside a consumer that waits, the records that another would receive only distract.
-    if (!script && consumers.some(({ wait }) => wait)) return undefined;
+    if (!draws('consumers') || (!script && consumers.some(({ wait }) => wait))) return [];
     // A lesson or a slide has no room for both a consumer's card and the preview.
     const readers = consumers.filter((client) => isPlain || !hasDeparted(client));
-    return readers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
+    return previewed
+      .filter(({ name, partitionCount }) => partitionCount === listLanes(name).length)
+      .flatMap(({ name }) => (readers.some((client) => client.topics.includes(name)) ? [] : name));
   });
   /** A slide with controls or a long log has little room, so it names the preview's topic only if another could be meant. */
   const namesPreview = $derived(
@@ -213,11 +223,11 @@
   );
   const previewRows = $derived.by(() => {
     if (script || (slide?.isPreviewBelow && (controls || producers.length > 1))) return 2;
-    if (slide) return comparesIsolation ? 3 : 4;
+    if (slide) return unread.length > 1 ? 2 : comparesIsolation ? 3 : 4;
     // In these layouts the diagram's height depends on its content, so the number of rows cannot depend on the height.
     if (!controls || isStacked || imageCapture.isActive) return 5;
     const rows = Math.floor((height - PREVIEW_HEIGHTS.empty) / PREVIEW_HEIGHTS.row);
-    return Math.max(2, rows - Math.sign(consumers.length));
+    return Math.max(2, rows - Math.sign(consumers.length) - Number(unread.length > 1));
   });
   const isUnderLoad = $derived(view.links.some(({ rate }) => rate && nowMs < rate.untilMs));
   const focus = $derived(
@@ -274,9 +284,13 @@
   />
 {/snippet}
 
-{#snippet clientColumn(column: 'producers' | 'consumers', clients: readonly SystemClient[], preview?: string)}
+{#snippet clientColumn(
+  column: 'producers' | 'consumers',
+  clients: readonly SystemClient[],
+  previews: readonly string[] = [],
+)}
   {@const databases = script?.databases.filter((each) => each.column === column) ?? []}
-  {#if controls || clients.length > 0 || databases.length > 0 || preview !== undefined}
+  {#if controls || clients.length > 0 || databases.length > 0 || previews.length > 0}
     <section class={column} aria-label={t(`system.${column}`)}>
       {#if !isPlain}
         <header><b class="space">{t(`system.${column}`)}</b>{@render controls?.column(column)}</header>
@@ -286,17 +300,18 @@
         {#each databases as database}
           <DatabaseCard {database} isWritten={clients.length === 1} />
         {/each}
-        {#if preview !== undefined}
+        {#each previews as preview}
           <div class="list preview">
             <p class={namesPreview ? 'faint' : 'sr-only'}>
               {t('system.preview', { topic: preview })}
             </p>
             <IsolationCard isolation="read_committed" lanes={listLanes(preview)} rowsMax={previewRows} />
-            {#if comparesIsolation}
+            {#if comparesIsolation && previews.length === 1}
               <IsolationCard isolation="read_uncommitted" lanes={listLanes(preview)} rowsMax={previewRows} />
             {/if}
           </div>
-        {:else if clients.length === 0}
+        {/each}
+        {#if previews.length + clients.length === 0}
           {@render controls?.placeholder(column)}
         {/if}
       </div>
@@ -419,7 +434,7 @@
   {@render clientColumn(
     'consumers',
     consumers,
-    controls || isPlain || isStacked || columnsWidth >= WIDTH_MIN.withControls ? unread : undefined,
+    controls || isPlain || isStacked || columnsWidth >= WIDTH_MIN.withControls ? unread : [],
   )}
   {#if !isStacked}
     <Connectors boxes={drawn.boxes} view={linkedView} {cards} {focus} {isSlide} {nowMs} {travelling} />

@@ -1,6 +1,11 @@
 /** Derives what a system view shows in detail from the selected client. */
 import { groupBy } from '#core/base/group-by.ts';
-import type { SystemClient, SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
+import {
+  listClientOutputs,
+  type SystemClient,
+  type SystemNode,
+  type SystemView,
+} from '#core/lab-api/views/system-views.ts';
 
 /**
  * `open` has everything, `buttons` lacks the hint and the options, `summary` has the epoch or the received records and the main
@@ -86,8 +91,7 @@ export function sizeCards(
     ({ role, topics, status }) =>
       status !== 'left' &&
       role === 'consumer' &&
-      selected.role !== 'consumer' &&
-      topics.includes(selected.topics.at(-1) ?? ''),
+      listClientOutputs(selected).some((topic) => topics.includes(topic)),
   );
   const stalled = [...peers, ...consumers].filter(({ wait, expiresAtMs }) => wait ?? expiresAtMs);
   const summarised = [

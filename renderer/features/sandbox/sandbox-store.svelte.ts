@@ -150,7 +150,8 @@ export class SandboxStore {
   readonly topic = $derived.by(() => {
     const topics = this.#labWindow.labStore.sandboxTopics.value;
     const find = (wanted: string | null | undefined) => topics.find(({ name }) => name === wanted);
-    const clientTopic = this.process?.settings.topic ?? this.external?.topics.at(-1);
+    const clientTopic =
+      this.process?.outputTopics[0] ?? this.process?.settings.topic ?? this.external?.topics.at(-1);
     const { isRestored, moment, condition } = this.headline.value;
     const restoredTopic =
       isRestored && !this.#isPinned ? (condition?.values['topic']?.toString() ?? moment?.topic) : null;

@@ -1,5 +1,6 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import { preview } from '#core/base/preview.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { ClientObserver, RecordAppendedNotice } from '#core/client/client-observer.ts';
 import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
@@ -208,7 +209,7 @@ export class BatchReporter {
   #compact(): void {
     const created = this.#pending.filter((notice) => notice.type === 'producer.batchCreated');
     const omitted = new Set(created.slice(0, -NEW_BATCHES_MAX).map(({ data }) => data.batch));
-    const newest = new Map(created.map(({ data }) => [data.partition, data.batch]));
+    const newest = new Map(created.map(({ data }) => [partitionName(data), data.batch]));
     for (const number of newest.values()) omitted.delete(number);
     for (const number of omitted) {
       const batch = this.#batches.get(number);

@@ -1,9 +1,16 @@
 import { groupBy } from '#core/base/group-by.ts';
+import {
+  comparePartitions,
+  isSamePartition,
+  partitionName,
+  type TopicPartition,
+} from '#core/base/topic-partition.ts';
 import type { Accumulator, ProducerBatch } from '#core/history/accumulator.ts';
 import type { History } from '#core/history/history.ts';
 import { isBy, PRESENT, type Seq, sliceBy } from '#core/history/timeline.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type {
+  AppendedRecordView,
   PartitionQueueView,
   ProducerBatchView,
   ProducerDiagramView,
@@ -43,8 +50,13 @@ export function buildProducerDiagram(history: History, scope: DiagramScope): Pro
   const { topic, partitionCount, batch: anchorBatch } = anchor.record;
   const positionMs = at === PRESENT ? undefined : history.timeAt(at);
   const totals = accumulator.totals.at(at) ?? { ...limits, ...NO_TOTALS };
-  const partitions = choosePartitions(records, partitionCount);
-  const drawn = batches.filter(({ partition, state }) => partitions.includes(partition) && state !== 'split');
+  const partitionCounts = new Map(
+    [...records, anchor].map(({ record }) => [record.topic, record.partitionCount]),
+  );
+  const partitions = choosePartitions(records, partitionCounts);
+  const drawn = batches.filter(
+    (batch) => batch.state !== 'split' && partitions.some((each) => isSamePartition(each, batch)),
+  );
   const sentMax = Math.max(1, Math.round(SENT_BATCHES_MAX / partitions.length));
   const batchCount = Math.max(isBy(anchor, at) ? anchorBatch : 0, batches.at(-1)?.batch ?? 0);
   return {
@@ -53,10 +65,11 @@ export function buildProducerDiagram(history: History, scope: DiagramScope): Pro
     stoppedAtMs: (isBy(ended, at) ? ended?.atMs : positionMs) ?? null,
     records: records.slice(-RECORDS_MAX),
     queues: partitions.map((partition) => toQueue(partition, drawn, sentMax)),
+    otherPartitions: [...partitionCounts.values()].reduce((sum, count) => sum + count, -partitions.length),
     // The totals are reported after the records that they count.
     otherRecords: Math.max(0, totals.appendedRecords - countRecords(drawn)),
     partitionCount,
-    stickyRuns: listStickyRuns(records, limits.batchSize).slice(-2),
+    stickyRuns: listStickyRuns(records, topic, limits.batchSize).slice(-2),
     hasRestarted: history.processes.hasRestarted(totals.process, anchor.seq, at),
     batchCount,
     batches: batches.slice(-BATCHES_MAX).map((batch) => ({ ...batch, records: [] })),
@@ -84,6 +97,7 @@ function toBatchViews(accumulator: Accumulator, at: Seq): ReadonlyMap<ProducerBa
     const completed = sends.findLast(({ report }) => isBy(report?.request?.completed, at));
     views.set(batch, {
       batch: batch.number,
+      topic: batch.topic,
       partition: batch.partition,
       createdAtMs: first?.recordIndex === 0 ? first.monotonicMs + clockOffsetMs : batch.atMs,
       records,
@@ -96,22 +110,29 @@ function toBatchViews(accumulator: Accumulator, at: Seq): ReadonlyMap<ProducerBa
   return views;
 }
 
-function choosePartitions(records: ProducerDiagramView['records'], partitionCount: number): number[] {
-  const used = records.map(({ record }) => record.partition).reverse();
-  const first = Array.from({ length: Math.min(partitionCount, PARTITIONS_MAX) }, (_, partition) => partition);
-  return [...new Set([...used, ...first])].slice(0, PARTITIONS_MAX).sort((a, b) => a - b);
+function choosePartitions(
+  records: ProducerDiagramView['records'],
+  partitionCounts: ReadonlyMap<string, number>,
+): TopicPartition[] {
+  const used = records.map(({ record }) => record).reverse();
+  const first = [...partitionCounts].flatMap(([topic, count]) =>
+    Array.from({ length: Math.min(count, PARTITIONS_MAX) }, (_, partition) => ({ topic, partition })),
+  );
+  const byName = new Map([...used, ...first].map((each) => [partitionName(each), each]));
+  return [...byName.values()].slice(0, PARTITIONS_MAX).sort(comparePartitions);
 }
 
 function toQueue(
-  partition: number,
+  { topic, partition }: TopicPartition,
   batches: readonly ProducerBatchView[],
   sentMax: number,
 ): PartitionQueueView {
-  const own = batches.filter((batch) => batch.partition === partition);
+  const own = batches.filter((batch) => isSamePartition(batch, { topic, partition }));
   const waiting = own.filter(isWaiting);
   const sent = own.filter((batch) => !isWaiting(batch)).sort((a, b) => a.seq - b.seq);
   const earlier = sent.slice(0, -sentMax);
   return {
+    topic,
     partition,
     waiting: waiting.at(-1) ?? null,
     queuedRecords: countRecords(waiting.slice(0, -1)),
@@ -134,17 +155,23 @@ function countRecords(batches: readonly ProducerBatchView[]): number {
 /** Repeats the count of Kafka's `BuiltInPartitioner` (KIP-794), because a random choice of the same partition leaves no other trace. */
 function listStickyRuns(
   records: ProducerDiagramView['records'],
+  topic: string,
   batchSize: number,
 ): ProducerDiagramView['stickyRuns'] {
   let runs: { partition: number; bytes: number; lastBytes: number }[] = [];
   let isCounted = true;
   const latest = new Map<number, ProducerDiagramView['records'][number]>();
+  let last: AppendedRecordView | undefined;
   for (const [index, each] of records.entries()) {
     const { partition, recordIndex, batchSizeBytes, rule, record: number } = each.record;
-    const [previous, before] = [records[index - 1]?.record, latest.get(partition)];
+    const followsGap = number !== (records[index - 1]?.record.record ?? 0) + 1;
+    if (followsGap) [runs, isCounted] = [[], false];
+    // The partitioner counts each topic by itself.
+    if (each.record.topic !== topic) continue;
+    const [previous, before] = [last, latest.get(partition)];
+    last = each.record;
     latest.set(partition, each);
-    if (number !== (previous?.record ?? 0) + 1) [runs, isCounted] = [[], false];
-    else if (previous?.rule === rule && previous.partition !== partition && recordIndex === 0)
+    if (!followsGap && previous?.rule === rule && previous.partition !== partition && recordIndex === 0)
       isCounted ||= rule === 'stickyBytes';
     if (rule !== 'stickyBytes' || !isCounted) continue;
     const lastBytes = batchSizeBytes - (recordIndex > 0 ? (before?.record.batchSizeBytes ?? 0) : 0);

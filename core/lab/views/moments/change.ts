@@ -1,7 +1,7 @@
 /** The result of narrating one entry of a history, and the facts about its client that every narration uses. */
 
 import { isExternalProcess } from '#core/base/external-process.ts';
-import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { parsePartitionName, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { Request, Transaction } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
@@ -121,6 +121,21 @@ export function findFirstPartition(
   at: Seq,
 ): TopicPartition | undefined {
   return transaction?.copies.find(({ seq, append }) => seq <= at && !isInternalTopic(append.topic))?.append;
+}
+
+/** Returns the values that name a transaction's topics, if it has more than one. */
+export function nameTopics({ history, at }: Position, transaction: Transaction | undefined): NarrationValues {
+  if (transaction === undefined) return {};
+  // The state of a completed transaction has no partitions.
+  const seq = Math.min(at, transaction.decision?.seq ?? at);
+  const partitions = history.transactions.findState(transaction.transactionalId, seq)?.partitions ?? [];
+  const topics = new Set(
+    partitions
+      .flatMap((name) => parsePartitionName(name)?.topic ?? [])
+      .filter((topic) => !isInternalTopic(topic)),
+  );
+  const [firstTopic, secondTopic] = topics;
+  return firstTopic && secondTopic ? { firstTopic, secondTopic, topicCount: topics.size } : {};
 }
 
 /** Returns the outcome of a client's transaction that is in PrepareCommit or PrepareAbort, and whether that record is replicated. */

@@ -6,6 +6,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionState } from '#core/events/cluster-fields.ts';
 import type { Copy } from '#core/history/entities.ts';
 import type { BrokerState } from '#core/history/entry.ts';
+import { listUsedTopics } from '#core/history/handlers/processes.ts';
 import type { History } from '#core/history/history.ts';
 import { hasWaitingStep, listHolds } from '#core/history/stepping.ts';
 import { isBy, type Seq } from '#core/history/timeline.ts';
@@ -193,7 +194,7 @@ function listSubjectTopics({ subject, history, at }: Sandbox): readonly string[]
     ...history.processes
       .list(at)
       .filter(({ workspace }) => workspace === 'sandbox')
-      .map(({ id, settings: { topic, consumer } }) => ({ id, topics: [topic, consumer?.topic ?? topic] })),
+      .map((process) => ({ id: process.id, topics: listUsedTopics(process) })),
     ...history.externalClients.list(at),
   ];
   const own = [subject.topic ?? [], clients.find(({ id }) => id === subject.processId)?.topics ?? []].flat();

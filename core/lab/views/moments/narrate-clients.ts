@@ -11,6 +11,7 @@ import {
   findFirstPartition,
   findPreparedEnd,
   isAlive,
+  nameTopics,
   type Position,
   type Weight,
 } from './change.ts';
@@ -44,7 +45,12 @@ export function narrateProcess(entry: Entry<'processChanged'>, context: Context)
       const outlived = change === 'killed' && narrateOutlived(processId, context);
       if (outlived) return outlived;
       const isOpen = hasOpenTransaction(context, processId, settings?.transactionalId);
-      const values = { change, isOpen: String(isOpen), ...describeUnreplicated(context, processId) };
+      const values = {
+        change,
+        isOpen: String(isOpen),
+        ...describeUnreplicated(context, processId),
+        ...(isOpen && nameLatestTopics(context, settings?.transactionalId)),
+      };
       return { name: 'process', processId, weight: 'fault', values };
     }
     default:
@@ -78,7 +84,16 @@ export function narrateConnection(
   if (!isOpen && !unreplicated) return undefined;
   // Of several blocked topics, the line below the headline then names this one.
   const partition = findFirstPartition(history.transactions.findLatest(transactionalId, at), at);
-  return { ...base, partition, values: { change: 'disconnected', isOpen: String(isOpen), ...unreplicated } };
+  return {
+    ...base,
+    partition,
+    values: {
+      change: 'disconnected',
+      isOpen: String(isOpen),
+      ...unreplicated,
+      ...nameLatestTopics(context, transactionalId),
+    },
+  };
 }
 
 /**
@@ -97,7 +112,12 @@ export function narrateInitialization(entry: Entry<'epochAssigned'>, context: Co
   const { transactionalId, takeover, hasAborted } = entry;
   const { processId, epoch, isNewInstance } = entry.epoch;
   if (processId === null) return undefined;
-  const values = { transactionalId, epoch, abortEpoch: hasAborted ? epoch - 1 : 'none' };
+  const values = {
+    transactionalId,
+    epoch,
+    abortEpoch: hasAborted ? epoch - 1 : 'none',
+    ...(hasAborted && nameLatestTopics(context, transactionalId)),
+  };
   // The new instance is not ready until the response is delivered.
   if (isStepped(context.history, processId, context.at)) {
     const previous =
@@ -203,6 +223,10 @@ function isFenced({ history, at }: Position, member: string): boolean {
 function describeUnreplicated(position: Position, processId: string) {
   const end = findPreparedEnd(position, processId);
   return end?.isReplicated === false ? { unreplicated: end.marker } : undefined;
+}
+
+function nameLatestTopics(position: Position, transactionalId: string | null | undefined) {
+  return nameTopics(position, position.history.transactions.findLatest(transactionalId, position.at));
 }
 
 function toStartKey(processId: string): string {

@@ -153,14 +153,14 @@ export function narrateReportedResponse(
   context: Context,
 ): Change | undefined {
   const { process: processId, api, errorCode, transactionalId = null } = entry;
-  const { reported, settings } = context.history.processes.find(processId, context.at) ?? {};
+  const { reported, settings, writtenTopics } = context.history.processes.find(processId, context.at) ?? {};
   const { state, producerId = -1 } = reported ?? {};
   const call = findCall(api, state === 'COMMITTING_TRANSACTION');
   if (call === undefined || isPassing(errorCode)) return undefined;
   if (errorCode !== 0)
     return narrateFailure({ ...entry, processId, call, transactionalId, producerId }, context);
   if (api !== 'EndTxn' || settings === undefined) return undefined;
-  const partition = { topic: settings.topic, partition: 0 };
+  const partition = { topic: writtenTopics?.[0] ?? settings.topic, partition: 0 };
   return { name: 'endReported', processId, partition, values: { cause: call }, isRoutine: call === 'commit' };
 }
 

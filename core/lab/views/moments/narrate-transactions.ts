@@ -9,7 +9,15 @@ import { isEndedLate } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { type Change, type Context, findFirstPartition, isAlive, locate, type Position } from './change.ts';
+import {
+  type Change,
+  type Context,
+  findFirstPartition,
+  isAlive,
+  locate,
+  nameTopics,
+  type Position,
+} from './change.ts';
 
 /**
  * Narrates a state of a transaction. The first row that applies decides.
@@ -230,6 +238,7 @@ function describeResult(transaction: Transaction, { history, at }: Context): Nar
   );
   const shown = indexed ?? markers[0];
   return {
+    ...nameTopics({ history, at }, transaction),
     markers: markers.length,
     unblocks: markers.some((marker) => releasesRecords(marker, batches, { history, at }))
       ? 'records'

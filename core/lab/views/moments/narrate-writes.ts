@@ -1,7 +1,7 @@
 /** The moments of a batch on its way into a log, and of the faults that it meets. */
 
 import { isExternalProcess } from '#core/base/external-process.ts';
-import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import {
   type Duplicate,
   findDuplicate,
@@ -18,7 +18,15 @@ import { isBy } from '#core/history/timeline.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { countRecords, toConfidence } from '../write-views.ts';
-import { type Change, type Context, isUnattended, locate, type Position, type Weight } from './change.ts';
+import {
+  type Change,
+  type Context,
+  isUnattended,
+  locate,
+  nameTopics,
+  type Position,
+  type Weight,
+} from './change.ts';
 
 /** A client's writes are one moment while they follow each other within this time, as the requests of one Send do. */
 const WRITE_GAP_MS_MAX = 250;
@@ -85,12 +93,11 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
       weight: isAwaited ? cause?.weight : weighUnrequested(processId, context),
     };
   }
-  if (reads === undefined)
-    return {
-      ...base,
-      ...narrateStored({ ...append, processId }, context),
-      isProgress: append.isTransactional,
-    };
+  if (reads === undefined) {
+    const stored = narrateStored({ ...append, processId }, context);
+    const values = { ...stored.values, ...nameTopics(context, copy.transaction) };
+    return { ...base, ...stored, values, isProgress: append.isTransactional };
+  }
   return {
     ...base,
     name: append.isTransactional ? 'reprocessing' : 'outputDuplicated',
@@ -130,7 +137,7 @@ export function narrateBuffering(
   const { at, last, sinceLastMs } = context;
   const { process: processId, topic, partition, recordIndex } = record;
   const { batches, clockOffsetMs, totals } = accumulator;
-  const previous = batches.findLast((each) => each.partition === partition && each.number < record.batch);
+  const previous = batches.findLast((each) => isSamePartition(each, record) && each.number < record.batch);
   if (recordIndex === 0 && previous?.progress.at(at)?.closed?.reason === 'noRoom') return undefined;
   // A producer's report can arrive after the broker has stored the record.
   const ageMs = atMs - record.monotonicMs - (clockOffsetMs.at(at) ?? 0);
@@ -151,16 +158,16 @@ export function narrateStored(
   { history, at, last, sinceLastMs }: Context,
 ): Change {
   const { processId, topic, partition, recordCount } = batch;
-  const isSameWriter =
-    last?.name === 'stored' && last.processId === processId && last.partition?.topic === topic;
-  const continued = isSameWriter && sinceLastMs < WRITE_GAP_MS_MAX ? last : undefined;
-  const count = (continued?.recordCount ?? 0) + recordCount;
+  const isBurst = last?.name === 'stored' && last.processId === processId && sinceLastMs < WRITE_GAP_MS_MAX;
+  // Each topic has its own moment, because an export can exclude the others.
+  const continued = isBurst && last.partition?.topic === topic ? last : undefined;
+  const count = (isBurst ? Number(last.values?.['count']) : 0) + recordCount;
   return {
     name: 'stored',
     processId,
     partition: { topic, partition },
     values: { ...locate(batch), count, ...(processId === null && { noClientId: 'true' }) },
-    recordCount: count,
+    recordCount: (continued?.recordCount ?? 0) + recordCount,
     key: continued?.key ?? at,
     isRoutine: true,
     // A processor writes whenever it has input, also if the user commits for it.

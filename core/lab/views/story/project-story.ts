@@ -8,11 +8,12 @@ import {
   type TopicPartition,
 } from '#core/base/topic-partition.ts';
 import type { Transaction } from '#core/history/entities.ts';
+import { listOutputTopics, listUsedTopics } from '#core/history/handlers/processes.ts';
 import type { History } from '#core/history/history.ts';
 import { type Seq, sliceBy } from '#core/history/timeline.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { findRecipe, findStepRecipe, listDrawnTopics } from '#core/lab-api/run-name.ts';
-import type { MomentName } from '#core/lab-api/views/moment-views.ts';
+import { type MomentName, omitTransactionTopics } from '#core/lab-api/views/moment-views.ts';
 import {
   createStory,
   FIGURE_NAMES_MAX,
@@ -180,7 +181,7 @@ function findTopic(
   if (entry.kind !== 'brokerChanged') return listMomentTopics(moment).find(includesTopic) ?? previous;
   const own = history.processes
     .list(entry.seq)
-    .flatMap(({ workspace, settings }) => (workspace === 'sandbox' ? settings.topic : []))
+    .flatMap((each) => (each.workspace === 'sandbox' ? listUsedTopics(each) : []))
     .filter(includesTopic);
   return own.find((topic) => topic === previous) ?? own.at(-1) ?? previous;
 }
@@ -191,7 +192,8 @@ function narrowMoment(moment: Moment, includesTopic: (topic: string) => boolean)
   const affected = topics.length > 0 ? topics : listBrokerTopics(moment);
   if (affected.length > 0 && !affected.some(includesTopic)) return undefined;
   const isExcluded = (name: unknown) => typeof name === 'string' && !includesTopic(name);
-  let { values, partition } = moment;
+  let { partition } = moment;
+  let values = omitTransactionTopics(moment.values, includesTopic);
   if (isExcluded(partition?.topic)) partition = listWritten(moment).find(({ topic }) => includesTopic(topic));
   if ('readCount' in values && isExcluded(values['topic'])) {
     const { topic, ...others } = values;
@@ -219,10 +221,10 @@ function listMomentTopics(moment: Moment): readonly string[] {
   const { history, partition, processId, seq, values } = moment;
   if (partition && 'partition' in values && !concernsSeveralPartitions(moment)) return [partition.topic];
   const written = listWritten(moment).map(({ topic }) => topic);
-  const used = [
-    history.processes.find(processId ?? '', seq)?.settings.consumer?.topic,
-    ...(history.externalClients.find(processId ?? '', history.last)?.topics ?? []),
-  ];
+  const own = history.processes.find(processId ?? '', seq);
+  const used = own
+    ? listUsedTopics(own)
+    : (history.externalClients.find(processId ?? '', history.last)?.topics ?? []);
   const others = written.length > 0 ? written : moment.isRoutine ? [] : used;
   return [partition?.topic ?? findClient(moment).topic, ...others].filter((topic) => topic !== undefined);
 }
@@ -247,7 +249,8 @@ function listUserPartitions(transaction: Transaction | undefined, at: Seq): read
 /** Returns the client.id, transactional ID and topic of the client that a moment is about. */
 function findClient({ history, processId, seq }: Moment) {
   const own = history.processes.find(processId ?? '', seq);
-  if (own !== undefined) return { clientId: own.clientId, ...own.settings };
+  if (own !== undefined)
+    return { clientId: own.clientId, ...own.settings, topic: own.writtenTopics[0] ?? own.settings.topic };
   const external = history.externalClients.find(processId ?? '', seq);
   return {
     clientId: (external ?? history.clients.findInstance(processId ?? null))?.clientId,
@@ -277,7 +280,7 @@ function findRecipeFigure(
   );
   const clients = history.processes
     .list(seq)
-    .filter(({ settings }) => topics.includes(settings.topic) && settings.consumer?.role !== 'consumer')
+    .filter((each) => listOutputTopics(each).some((topic) => topics.includes(topic)))
     .slice(0, diagram === 'system' ? RECIPE_CLIENTS_MAX : 1);
   const main = clients.find(({ settings }) => settings.topic === topics.at(-1)) ?? clients[0];
   if (main === undefined || (processId && !clients.some(({ id }) => id === processId))) return undefined;
@@ -315,7 +318,10 @@ function chooseFigure(
       panels: [{ clientIds: [], topics: [topic.name], partition: partition?.partition ?? 0 }],
     };
   const concerned = [...listInputPartitions(moment), ...written];
-  const topics = listTopics(concerned);
+  const process = history.processes.find(processId ?? '', seq);
+  // A producer's topics stay in the picture between its transactions, and without any.
+  const outputs = (process?.writtenTopics ?? []).filter(includesTopic).map((each) => ({ topic: each }));
+  const topics = listTopics([...concerned, ...outputs]);
   const partitions = topics.flatMap((each) => {
     const all = history.cluster.listPartitions(each, seq).map((state) => ({ ...state, topic: each }));
     if (all.length <= TOPIC_LANES_MAX) return all;
@@ -356,6 +362,6 @@ function listInputPartitions({ history, entry, processId, seq }: Moment): readon
     .map(({ partition }) => ({ topic, partition }));
 }
 
-function listTopics(partitions: readonly TopicPartition[]): readonly string[] {
+function listTopics(partitions: readonly Pick<TopicPartition, 'topic'>[]): readonly string[] {
   return [...new Set(partitions.map(({ topic }) => topic))].slice(0, FIGURE_NAMES_MAX);
 }

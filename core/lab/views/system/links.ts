@@ -4,12 +4,13 @@ import { groupBy } from '#core/base/group-by.ts';
 import { prefer } from '#core/base/prefer.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { countBy } from '#core/history/timeline.ts';
-import type {
-  SystemClient,
-  SystemLink,
-  SystemMessage,
-  SystemNode,
-  SystemView,
+import {
+  listClientOutputs,
+  type SystemClient,
+  type SystemLink,
+  type SystemMessage,
+  type SystemNode,
+  type SystemView,
 } from '#core/lab-api/views/system-views.ts';
 import type { LabState } from '../../sources/lab-state.ts';
 import { listDeliveries, listReportedRequests } from './client-reports.ts';
@@ -101,10 +102,11 @@ function isAutoSending({ settings, status }: SystemClient): boolean {
 }
 
 function listOutputs(
-  { id, role, settings }: SystemClient,
+  client: SystemClient,
   messages: readonly SystemMessage[],
   isUnderLoad: boolean,
 ): Route[] {
+  const { id, role, settings } = client;
   const from: SystemNode = `client:${id}`;
   const latest = messages.findLast((message) => message.from === from || message.to === from);
   const routes = messages.flatMap((message): Route[] => {
@@ -117,9 +119,8 @@ function listOutputs(
   const hasWritten = routes.some(({ kind }) => kind === 'write');
   // A new transactional producer is linked to its coordinator instead.
   const awaitsWrite = role === 'processor' ? !hasWritten : role === 'producer' && routes.length === 0;
-  return settings && awaitsWrite
-    ? [...routes, { from, to: `topic:${settings.topic}`, kind: 'write' }]
-    : routes;
+  const awaited = settings && awaitsWrite ? listClientOutputs(client) : [];
+  return [...routes, ...awaited.map((topic): Route => ({ from, to: `topic:${topic}`, kind: 'write' }))];
 }
 
 function listInputs(

@@ -1,4 +1,4 @@
-import type { Process } from '#core/history/handlers/processes.ts';
+import { listUsedTopics, type Process } from '#core/history/handlers/processes.ts';
 import type { ClientStatus, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { FigurePanel, FigureScript } from '#core/lab-api/views/story-views.ts';
@@ -34,9 +34,10 @@ export function buildSystemView(
   const processes = history.processes.list(at).filter(({ workspace }) => !isWhole || workspace !== 'demo');
   const omittedClients = processes
     .slice(0, -CLIENTS_MAX)
-    .filter(({ settings }) => isWhole || scope.topics.includes(settings.topic)).length;
+    .filter((each) => isWhole || listUsedTopics(each).some((topic) => scope.topics.includes(topic))).length;
   const own = processes.slice(-CLIENTS_MAX).map((process) => ({
     ...toLabClient(toProcessView(process, state)),
+    topics: listUsedTopics(process),
     ...findEarlierInstance(process, state),
   }));
   const external = listExternalClients(state).map((client) => toExternalClient(client, state));
@@ -128,8 +129,8 @@ function toLabClient({
   clientId,
   settings,
   consumption,
-}: ProcessView): SystemClient {
-  const { transactionalId, topic, consumer } = settings;
+}: ProcessView): Omit<SystemClient, 'topics'> {
+  const { transactionalId, consumer } = settings;
   return {
     id,
     role,
@@ -142,7 +143,6 @@ function toLabClient({
     transactionalId,
     groupId: consumer?.groupId ?? null,
     isolation: consumer?.isolation ?? null,
-    topics: [...new Set([consumer?.topic ?? topic, topic])],
     settings,
     consumption: consumption
       ? { receivedCount: consumption.receivedCount, records: consumption.records }

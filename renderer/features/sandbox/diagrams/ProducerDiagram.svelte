@@ -37,10 +37,9 @@
     else if (view) labWindow.selection.select({ kind: 'process', processId: view.accumulator.process });
   }
 
-  function selectBatch({ partition, baseOffset, frame }: ProducerBatchView, recordIndex = 0): void {
-    if (!view || baseOffset === null) selectRequest(frame);
-    else
-      labWindow.selection.selectBatch({ topic: view.topic, partition }, baseOffset, baseOffset + recordIndex);
+  function selectBatch({ topic, partition, baseOffset, frame }: ProducerBatchView, recordIndex = 0): void {
+    if (baseOffset === null) selectRequest(frame);
+    else labWindow.selection.selectBatch({ topic, partition }, baseOffset, baseOffset + recordIndex);
   }
 </script>
 

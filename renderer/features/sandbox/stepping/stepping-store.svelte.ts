@@ -3,6 +3,7 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
 import type { SystemClient } from '#core/lab-api/views/system-views.ts';
+import { listClientOutputs } from '#core/lab-api/views/system-views.ts';
 import type { LiveView } from '../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { useFaults } from '../../faults/feature.ts';
@@ -65,7 +66,12 @@ export class SteppingStore {
     const [client, stepped] = [processId, target?.process].map((wanted) =>
       clients.find(({ id }) => id === wanted),
     );
-    if (stepped?.role === 'processor' && client?.topics.at(-1) === stepped.topics[0]) return;
+    if (
+      stepped?.role === 'processor' &&
+      client &&
+      listClientOutputs(client).includes(stepped.topics[0] ?? '')
+    )
+      return;
     if (!isOn || !this.isEnabled || !client?.role || client.role === 'consumer') return;
     const pinsTarget = client === stepped && processId === this.#sandbox.pinnedProgramId;
     // The state on screen can be outdated, so the lab decides whether stepping is still on.

@@ -59,7 +59,10 @@
   const isNameValid = $derived(TOPIC_NAME.test(name));
   const clients = $derived(
     labStore.sandboxProcesses
-      .filter(({ role, settings }) => role !== 'consumer' && settings.topic === name)
+      .filter(
+        ({ role, settings, outputTopics }) =>
+          role !== 'consumer' && [settings.topic, ...outputTopics].includes(name),
+      )
       .map(({ id }) => toProcessLabel(id)),
   );
 

@@ -72,10 +72,10 @@
   <ProducerStages
     view={producer}
     nowMs={producer.stoppedAtMs ?? scene.atMs}
-    onSelectBatch={({ partition, baseOffset, frame }, recordIndex = 0) =>
+    onSelectBatch={({ topic, partition, baseOffset, frame }, recordIndex = 0) =>
       baseOffset === null
         ? selectRequest(frame)
-        : selectBatch({ topic: producer.topic, partition }, baseOffset, baseOffset + recordIndex)}
+        : selectBatch({ topic, partition }, baseOffset, baseOffset + recordIndex)}
     onSelectRequest={selectRequest}
   />
 {:else if replicas}

@@ -171,6 +171,8 @@ export const momentsEn = {
   'moment.lateRejected': 'The coordinator rejected the delayed EndTxn from {client}.',
   'moment.lateRejected.detail':
     'The EndTxn request {isEarlier, select, true {belongs to an earlier transaction and } other {}}returned {error}. No marker was written for it.',
+  'moment.topicCount':
+    'The transaction spans {topicCount, plural, =2 {the topics} other {# topics, including}} {firstTopic} and {secondTopic}.',
   'moment.newEpoch':
     '{cause, select, commit {Under TV2, the commit} abort {Under TV2, the abort} other {The decision}} raised the epoch to {newEpoch}.',
   'moment.indexFile':

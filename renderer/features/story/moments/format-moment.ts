@@ -14,6 +14,7 @@ const PHRASE = /(⟪.*?⟫|⟦.*?⟧)/;
 /** The values that add a sentence of their own to the headline of any moment, and to its explanation. */
 const HEADLINE_ADDITIONS = ['unreplicated', 'lostCount'] as const;
 const ADDITIONS = [
+  'topicCount',
   'expired',
   'staleEpoch',
   'endedBy',

@@ -163,6 +163,8 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.lateRejected': '{client}의 EndTxn이 늦게 도착해 코디네이터가 거부했습니다.',
   'moment.lateRejected.detail':
     '{isEarlier, select, true {이전 트랜잭션의 요청이므로 } other {}}{error} 오류를 반환했습니다. 이 요청으로는 마커를 쓰지 않았습니다.',
+  'moment.topicCount':
+    '이 트랜잭션은 {firstTopic}, {secondTopic} {topicCount, plural, =2 {두 토픽} other {등 토픽 #개}}에 걸쳐 있습니다.',
   'moment.newEpoch':
     '{cause, select, commit {TV2이므로 커밋하면서} abort {TV2이므로 중단하면서} other {이때}} 에포크가 {newEpoch:으로/로} 올랐습니다.',
   'moment.indexFile':

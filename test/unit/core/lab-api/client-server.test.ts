@@ -151,6 +151,7 @@ function createProcessView(id: string): Awaited<ReturnType<LabHandlers['producer
   return {
     id,
     name: 'p',
+    outputTopics: [],
     osPid: 1,
     status: 'running',
     heldEpoch: null,
