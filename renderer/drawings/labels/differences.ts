@@ -1,5 +1,6 @@
 /** Finds the words in which the texts of a list differ. */
 import { groupBy } from '#core/base/group-by.ts';
+import { countShared } from '#core/base/preview-among.ts';
 
 /** Splits a text into tokens, which alternate between separators and words. The first and the last are separators, and can be empty. */
 const WORD = /([\p{L}\p{N}]+)/u;
@@ -42,13 +43,6 @@ export function locateDifference(text: string, { token, first, last }: Differenc
   const start = tokens.slice(0, token).join('').length;
   const end = Math.max(0, (tokens[token]?.length ?? 0) - 1);
   return [start + Math.min(first, end), start + Math.min(last, end)];
-}
-
-/** Returns the number of UTF-16 code units at the start that two texts share. */
-export function countShared(a: string, b: string): number {
-  let count = 0;
-  while (count < a.length && a[count] === b[count]) count++;
-  return count;
 }
 
 /** Returns the earliest token with the most variants, such as an order's ID rather than its type. */

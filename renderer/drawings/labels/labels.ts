@@ -6,9 +6,10 @@
  * 2. Otherwise a key or a value keeps its start, and a name also keeps its last word.
  * 3. If neighbours would then read alike, a text keeps the words in which they differ, and its start gets the remaining room.
  */
+import { countShared } from '#core/base/preview-among.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { measureText, type TextStyle } from '../marks/text-width.ts';
-import { countShared, type Difference, findDifferences, locateDifference } from './differences.ts';
+import { type Difference, findDifferences, locateDifference } from './differences.ts';
 import { type Edge, Excerpt, ROUNDING } from './excerpt.ts';
 
 /** A function that returns a text's label of at most `width` pixels, or an empty string if nothing fits. */

@@ -1,0 +1,166 @@
+/**
+ * Previews whole contents among their neighbours. An event's envelope is longer than a preview of its ends, so real records would
+ * look alike. These previews are only displayed, and never stored.
+ */
+import { groupBy } from './group-by.ts';
+
+/** The length up to which a content is examined: bytes of a stored one, and UTF-16 code units of a text. */
+export const EXAMINED_MAX = 8192;
+
+/** The characters that a content keeps if its neighbours need no other parts. A shorter content is whole. */
+const ENDS = { text: { start: 80, end: 32 }, hex: { start: 64, end: 16 } };
+/** The characters that are kept at the start of a content, before a difference, and from it on. All are even, for whole bytes. */
+const KEPT = { start: 16, before: 12, after: 16, afterId: 8 };
+/** The varying words are found in this many of the first texts, and as many of the last. */
+const SAMPLE_SIZE = 8;
+const PLACES_MAX = 5;
+/** Limits how often contents that still read alike are given further parts. */
+const ROUNDS_MAX = 3;
+
+/** A word, with the punctuation within a number, a time or an ID. */
+const WORD = /[\p{L}\p{N}]+(?:[-_.:+@/][\p{L}\p{N}]+)*/gu;
+/** A time of day, a UUID or a long number. It differs in every record, and tells a reader little. */
+const MACHINE_WORD = /\d\d:\d\d:\d\d|[\da-f]{12}/i;
+
+/** A start index and an exclusive end index. */
+type Range = readonly [number, number];
+
+/** A position at which the neighbours have different words. */
+interface Place {
+  /** The text before those words, such as `"status":"`. */
+  readonly lead: string;
+  /** The length of the start that they share. */
+  readonly shared: number;
+  readonly isReadable: boolean;
+}
+
+interface Content {
+  readonly text: string;
+  /** Empty if it keeps its ends. */
+  ranges: readonly Range[];
+  preview: string;
+}
+
+/**
+ * Returns a preview of each text, in linear time. A long text keeps its ends or, if they lack a difference from the other texts, its
+ * first word and the words that differ. `…` replaces the rest. Equal texts get equal previews, and different texts different ones,
+ * unless very many differ only in combinations of many parts.
+ * @param form `hex` is for bytes, as two digits each.
+ */
+export function previewAmong(texts: readonly string[], form: keyof typeof ENDS = 'text'): string[] {
+  const { start, end } = ENDS[form];
+  const contents = texts.map((text): Content => ({ text, ranges: [], preview: text }));
+  const long = contents.filter(({ text }) => text.length > start + end);
+  const keep = (content: Content, added: readonly Range[]) => {
+    const { text } = content;
+    content.ranges = [...content.ranges, ...added];
+    content.preview = content.ranges[0]
+      ? joinRanges(text, [[0, Math.min(KEPT.start, findWordEnd(text, 0))], ...content.ranges])
+      : joinRanges(text, [
+          [0, start],
+          [text.length - end, text.length],
+        ]);
+  };
+  for (const content of long) keep(content, []);
+  const places = form === 'text' ? findPlaces(long.map(({ text }) => text)) : [];
+  const readable = places.filter(({ isReadable }) => isReadable).slice(0, PLACES_MAX);
+  const found = long.map(({ text }) => readable.flatMap((place) => locate(text, place)));
+  const isInEnds = ({ text }: Content, index: number) =>
+    found[index]?.every(([from, to]) => to <= start || from >= text.length - end);
+  if (long.every(isInEnds) && listAlike(long).length === 0) return contents.map(({ preview }) => preview);
+
+  for (const [index, content] of long.entries()) keep(content, found[index] ?? []);
+  // Every text gets the ID or none does, because the window compares the words of previews by their index.
+  const id = places.find(({ isReadable }) => !isReadable);
+  if (id && listAlike(long).length > 0) for (const content of long) keep(content, locate(content.text, id));
+  for (let round = 0; round < ROUNDS_MAX; round++)
+    for (const group of listAlike(long)) {
+      const offsets = group.map(({ text }) => countShared(text, group[0]?.text ?? ''));
+      const first = offsets.reduce((least, offset) => Math.min(least, offset));
+      for (const [index, content] of group.entries()) {
+        const own = content.text === group[0]?.text ? first : (offsets[index] ?? first);
+        keep(
+          content,
+          [first, own].map((offset) => surround(offset, form)),
+        );
+      }
+    }
+  return contents.map(({ preview }) => preview);
+}
+
+/** Returns the number of UTF-16 code units at the start that two texts share. */
+export function countShared(a: string, b: string): number {
+  let count = 0;
+  while (count < a.length && a.charCodeAt(count) === b.charCodeAt(count)) count++;
+  return count;
+}
+
+/** Returns the groups of different texts that have one preview. */
+function listAlike(contents: readonly Content[]): Content[][] {
+  return [...groupBy(contents, ({ preview }) => preview).values()].filter((group) =>
+    group.some(({ text }) => text !== group[0]?.text),
+  );
+}
+
+/** Returns the places at which a sample of the texts differs. Those that most texts have come first, in the order of the text. */
+function findPlaces(texts: readonly string[]): Place[] {
+  const sample = new Set([...texts.slice(0, SAMPLE_SIZE), ...texts.slice(-SAMPLE_SIZE)]);
+  const words = groupBy(sample.size < 2 ? [] : [...sample].flatMap(listWords), ([lead]) => lead);
+  return [...words]
+    .filter(([, found]) => found.some(([, word]) => word !== found[0]?.[1]))
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([lead, found]) => ({
+      lead,
+      shared: Math.min(...found.map(([, word]) => countShared(word, found[0]?.[1] ?? ''))),
+      isReadable: !found.every(([, word]) => MACHINE_WORD.test(word)),
+    }));
+}
+
+/** Returns the first word after each lead, which is the previous word with the separators around it. */
+function listWords(text: string): [lead: string, word: string][] {
+  const words = new Map<string, string>();
+  let leadStart: number | undefined;
+  for (const { 0: word, index } of text.slice(0, EXAMINED_MAX).matchAll(WORD)) {
+    const lead = text.slice(leadStart ?? index, index);
+    if (lead !== '' && !words.has(lead)) words.set(lead, word);
+    leadStart = Math.max(0, index - 1);
+  }
+  return [...words];
+}
+
+/** Returns the range of a text's word at a place, with the end of its lead and the character that closes it. */
+function locate(text: string, { lead, shared, isReadable }: Place): Range[] {
+  const leadStart = text.indexOf(lead);
+  if (leadStart < 0) return [];
+  const at = leadStart + lead.length;
+  const from = shared > KEPT.before ? at + shared - KEPT.before : Math.max(leadStart, at - KEPT.before);
+  const to = at + shared + (isReadable ? KEPT.after : KEPT.afterId);
+  return [[from, Math.min(to, findWordEnd(text, at) + 1)]];
+}
+
+/** Returns the end of the first word from an index on. A very long word counts as several. */
+function findWordEnd(text: string, from: number): number {
+  WORD.lastIndex = 0;
+  const end = WORD.test(text.slice(from, from + 256)) ? WORD.lastIndex : 256;
+  WORD.lastIndex = 0;
+  return from + end;
+}
+
+function surround(offset: number, form: keyof typeof ENDS): Range {
+  const [at, before] = form === 'hex' ? [offset - (offset % 2), 4] : [offset, KEPT.before];
+  return [Math.max(0, at - before), at + KEPT.after];
+}
+
+function joinRanges(text: string, ranges: readonly Range[]): string {
+  // Never cut before the second half of a surrogate pair.
+  const align = (at: number) => ((text.charCodeAt(at) & 0xfc00) === 0xdc00 ? at + 1 : at);
+  let [joined, end] = ['', 0];
+  for (const [from, to] of ranges.toSorted(([a], [b]) => a - b)) {
+    if (to <= end) continue;
+    // An ellipsis for one or two characters would save nothing.
+    const start = from <= end + 2 ? end : align(from);
+    joined += (start > end ? '…' : '') + text.slice(start, align(to));
+    end = align(to);
+  }
+  return end < text.length ? `${joined}…` : joined;
+}
