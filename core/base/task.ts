@@ -14,7 +14,17 @@ export class TaskCancelledError extends Error {
 
 /** Progress within one phase of a task. */
 export type TaskProgress = {
-  readonly phase: 'fetch' | 'logs' | 'timeline' | 'frames' | 'verify' | 'read' | 'records' | 'redact';
+  readonly phase:
+    | 'fetch'
+    | 'logs'
+    | 'timeline'
+    | 'frames'
+    | 'verify'
+    | 'read'
+    | 'records'
+    | 'redact'
+    | 'compare';
+  /** In the phase `compare`, this and `totalBytes` count runs. */
   readonly doneBytes: number;
   /** At least `doneBytes`, or −1 if unknown. */
   readonly totalBytes: number;

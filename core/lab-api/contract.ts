@@ -50,6 +50,7 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
+import { compareContract } from './compare/compare-contract.ts';
 import { CHALLENGE_IDS, LESSON_IDS, SAVED_EXAMPLES, type SavedExample } from './course-outline.ts';
 import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
@@ -165,6 +166,7 @@ const topicOptions = {
 /** Every RPC call by name, with its input schema and result type. */
 export const labContract = {
   ...challengeContract,
+  ...compareContract,
   ...snapshotContract,
   ...verifyContract,
   'app.about': query(noInput).returns<AboutView>(),

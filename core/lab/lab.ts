@@ -45,6 +45,7 @@ import { SavedRuns } from './export/saved-runs.ts';
 import { SnapshotService } from './export/snapshot-service.ts';
 import { UntickedTopics } from './export/unticked-topics.ts';
 import type { Installation } from './installation.ts';
+import { Comparisons } from './runs/compare/comparisons.ts';
 import { Demo } from './runs/demo/demo.ts';
 import type { LabContext } from './runs/lab-context.ts';
 import { clearProgress } from './runs/lessons/course-progress.ts';
@@ -204,6 +205,7 @@ export class Lab implements LabContext {
   readonly demo: Demo;
   readonly scenarios: ScenarioRunner;
   readonly lessons: LessonRunner;
+  readonly comparisons: Comparisons = new Comparisons(this);
   readonly remote: RemoteConnection<Lab>;
   /** The lab of the embedded broker, if this one runs on a remote cluster. */
   readonly #local: Lab | undefined;
@@ -487,7 +489,7 @@ export class Lab implements LabContext {
       this.stateReporter.catchUp();
       this.#recording.close();
     }
-    await this.snapshots?.close();
+    await Promise.all([this.snapshots?.close(), this.comparisons.clear()]);
     if (this.#local === undefined) {
       await this.remote.close();
       await Promise.all([this.lessons.close(), this.scenarios.close()]);
@@ -529,6 +531,7 @@ export class Lab implements LabContext {
   async empty(beforeDeletion: () => void): Promise<void> {
     // On a full disk, the sandbox's producers would use up the released space.
     await this.processes.clear('sandbox');
+    await this.comparisons.clear();
     this.stepper.stop('dropped');
     this.#diskReserve?.release();
     await this.removals

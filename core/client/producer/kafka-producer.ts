@@ -86,6 +86,11 @@ export class KafkaProducer {
     manager.updateTransactionVersion(true);
   }
 
+  /** Forgets how well a topic's batches compress, as Java's `CompressionRatioEstimator.resetEstimation` does. */
+  resetCompressionEstimate(topic: string): void {
+    this.#accumulator.factory.resetCompressionEstimate({ topic, compressionRatio: 1 });
+  }
+
   /** Starts a transaction locally. It starts on the coordinator with the first record or offset commit. */
   beginTransaction(): void {
     this.#requireTransactionManager().beginTransaction();

@@ -3,6 +3,7 @@ import type { Lab } from '../lab.ts';
 import { createAppCalls } from './app-calls.ts';
 import { createChallengeCalls } from './challenge-calls.ts';
 import { CLIENT_QUERIES, createClientCalls } from './client-calls.ts';
+import { createCompareCalls } from './compare-calls.ts';
 import { createConfigCalls } from './config-calls.ts';
 import { createConnectionCalls } from './connection-calls.ts';
 import { DIAGRAM_QUERIES } from './diagram-calls.ts';
@@ -50,6 +51,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createFaultCalls(lab),
     ...createRunCalls(lab),
     ...createChallengeCalls(lab),
+    ...createCompareCalls(lab),
     ...createProducerCalls(lab),
     ...createSandboxCalls(lab),
     ...createClientCalls(lab),

@@ -12,6 +12,7 @@ export class BackgroundSaver {
   readonly #save: (signal: AbortSignal) => Promise<void>;
   #isRequested = false;
   #isClosed = false;
+  #holds = 0;
   #earliestMs = -Infinity;
   #cancelTimer: Cancel | undefined;
   #running: { readonly abort: AbortController; readonly ended: Promise<void> } | undefined;
@@ -24,7 +25,7 @@ export class BackgroundSaver {
   /** Schedules a save, unless one is scheduled already. */
   request(): void {
     this.#isRequested = true;
-    if (this.#running || this.#isClosed) return;
+    if (this.#running || this.#isClosed || this.#holds > 0) return;
     const delayMs = Math.max(DELAY_MS, this.#earliestMs - this.#clock.monotonicMs());
     this.#cancelTimer ??= this.#clock.schedule(delayMs, () => this.#start());
   }
@@ -36,6 +37,16 @@ export class BackgroundSaver {
     if (this.#isRequested) this.request();
     this.#running?.abort.abort();
     await this.#running?.ended;
+  }
+
+  /** Cancels a running save, and starts none until the result is called. */
+  hold(): Cancel {
+    this.#holds++;
+    void this.interrupt();
+    return () => {
+      this.#holds--;
+      if (this.#isRequested) this.request();
+    };
   }
 
   close(): void {

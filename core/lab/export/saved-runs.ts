@@ -238,6 +238,11 @@ export class SavedRuns {
     if (!this.#hasUnsavedSteps) this.#setUnsaved(false);
   }
 
+  /** Postpones background saves until the result is called, because they would disturb a measurement. */
+  holdBackgroundSaves(): Cancel {
+    return this.#background.hold();
+  }
+
   /** Stores the text of the runs in progress, so that a kill cannot lose it. Call it after a draft has changed. @throws The disk's error. */
   saveText(): void {
     if (this.#lab.isStopped) return;

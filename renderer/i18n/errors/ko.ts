@@ -1,5 +1,6 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
 import { abortMessagesKo } from '#core/lab/transactions/abort-messages.ts';
+import { compareMessagesKo } from '#core/lab-api/compare/compare-messages.ts';
 import { recordMessagesKo } from '#core/lab-api/records/record-messages.ts';
 import { verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
@@ -28,6 +29,7 @@ export const errorsKo: { readonly [key: string]: string } = {
   ...decodeMessagesKo,
   ...diagnosisMessagesKo,
   ...zipMessagesKo,
+  ...compareMessagesKo,
   ...recordMessagesKo,
   ...verifyMessagesKo,
   ...violationMessagesKo,

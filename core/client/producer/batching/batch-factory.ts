@@ -98,7 +98,7 @@ export class BatchFactory {
   }
 
   /** Resets the topic's compression ratio estimate after a batch was too large. */
-  resetCompressionEstimate(batch: ProducerBatch): void {
+  resetCompressionEstimate(batch: Pick<ProducerBatch, 'topic' | 'compressionRatio'>): void {
     this.#ratioEstimator.reset(batch.topic, batch.compressionRatio);
   }
 }

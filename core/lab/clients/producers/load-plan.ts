@@ -1,5 +1,9 @@
-/** The parameters and result of a load of keyless records that a producer process generates. Both are sent over IPC. */
+/** The parameters and result of a load that a producer process sends. Both are sent over IPC. */
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { LatencySummary } from './latency-histogram.ts';
+
+/** A record that a load sends instead of a generated, keyless one. */
+export type LoadRecord = Pick<ListRecord, 'key' | 'value' | 'headers'>;
 
 export type LoadPlan = {
   /** Number of records to send. */
@@ -36,6 +40,8 @@ export type LoadResult = {
   readonly latencyMs: LatencySummary;
   /** Total size of the acknowledged values. */
   readonly bytes: number;
+  /** Total size of the acknowledged batches before compression. */
+  readonly uncompressedBytes: number;
   /** Number of Produce requests sent. */
   readonly requests: number;
 };

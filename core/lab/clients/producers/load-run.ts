@@ -6,11 +6,14 @@
  * one tick and waits for all acknowledgements.
  */
 
+import { requireNonNull } from '#core/base/assert.ts';
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { CpuMeter } from '#core/base/cpu-meter.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { ProducerRecord } from '#core/client/producer/producer.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import type { LoadPlan, LoadResult } from './load-plan.ts';
+import type { LoadState } from './load-state.ts';
 import { type LoadRandom, LoadValues } from './load-values.ts';
 
 /** Maximum records sent per event loop tick; more would delay response handling. */
@@ -22,8 +25,7 @@ export interface LoadContext {
   readonly random: LoadRandom;
   readonly cpu: CpuMeter;
   readonly producer: KafkaProducer;
-  /** Returns the number of Produce requests sent so far. */
-  readonly requests: () => number;
+  readonly state: LoadState;
 }
 
 /** The counters of a load. */
@@ -42,24 +44,31 @@ export function runLoad(context: LoadContext, topic: string, plan: LoadPlan): Pr
 
 class LoadRun {
   readonly #context: LoadContext;
-  readonly #topic: string;
   readonly #plan: LoadPlan;
-  readonly #values: LoadValues;
+  readonly #nextRecord: () => ProducerRecord;
   readonly #counters = createCounters();
   #outstanding = 0;
   #onCapacity: (() => void) | undefined;
 
   constructor(context: LoadContext, topic: string, plan: LoadPlan) {
     this.#context = context;
-    this.#topic = topic;
     this.#plan = plan;
-    this.#values = new LoadValues(context.random, plan.valueKind, plan.valueSize);
+    const { records } = context.state;
+    if (records.length === 0) {
+      const values = new LoadValues(context.random, plan.valueKind, plan.valueSize);
+      this.#nextRecord = () => ({ topic, key: null, value: values.next() });
+      return;
+    }
+    const list = records.map((record) => ({ ...record, topic })).values();
+    this.#nextRecord = () => requireNonNull(list.next().value, 'a record that was not sent yet');
+    // Otherwise the batches would grow from round to round, and the result would depend on the number of rounds.
+    context.producer.resetCompressionEstimate(topic);
   }
 
   async measure(): Promise<LoadResult> {
-    const { clock, cpu, requests } = this.#context;
+    const { clock, cpu, state } = this.#context;
     const { count = Number.POSITIVE_INFINITY, durationMs = Number.POSITIVE_INFINITY } = this.#plan;
-    const requestsBefore = requests();
+    const { requests, uncompressedBytes } = state;
     const cpuBefore = cpu.usage();
     const startedMs = clock.monotonicMs();
     await this.#send({ count, untilMs: startedMs + durationMs });
@@ -75,7 +84,8 @@ class LoadRun {
       cpuSystemMs: cpuAfter.systemMs - cpuBefore.systemMs,
       latencyMs: latency.summary(),
       bytes,
-      requests: requests() - requestsBefore,
+      uncompressedBytes: state.uncompressedBytes - uncompressedBytes,
+      requests: state.requests - requests,
     };
   }
 
@@ -120,14 +130,14 @@ class LoadRun {
 
   #sendOne(): void {
     const { producer, clock } = this.#context;
-    const value = this.#values.next();
+    const record = this.#nextRecord();
     this.#outstanding++;
     const counters = this.#counters;
     const sentMs = clock.monotonicMs();
-    producer.send({ topic: this.#topic, key: null, value }).then(
+    producer.send(record).then(
       () => {
         counters.acknowledged++;
-        counters.bytes += value.length;
+        counters.bytes += record.value?.length ?? 0;
         counters.latency.record(clock.monotonicMs() - sentMs);
         this.#onSendCompleted();
       },

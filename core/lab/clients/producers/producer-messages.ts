@@ -12,7 +12,7 @@ import type {
   RecordTemplate,
 } from '#core/lab-api/views/lab-views.ts';
 import type { BatchNotice } from './batch-reporter.ts';
-import type { LoadPlan } from './load-plan.ts';
+import type { LoadPlan, LoadRecord } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';
 import type { ResponseEvent } from './response-reporter.ts';
 
@@ -91,6 +91,8 @@ export type ProducerCommand =
   | { readonly kind: 'consumerCall'; readonly id: number; readonly call: ConsumerCall }
   /** Runs a load and returns a `LoadResult`. */
   | { readonly kind: 'load'; readonly id: number; readonly load: LoadPlan }
+  /** Adds to the records that each later load sends. */
+  | { readonly kind: 'addLoadRecords'; readonly id: number; readonly records: readonly LoadRecord[] }
   /** Runs one pipeline round and returns a `PipelineResult`. */
   | { readonly kind: 'pipeline'; readonly id: number; readonly plan: PipelinePlan };
 

@@ -20,6 +20,7 @@ import { ScriptedMember } from '../consumers/scripted-member.ts';
 import { BatchReporter } from './batch-reporter.ts';
 import type { LoadPlan } from './load-plan.ts';
 import { runLoad } from './load-run.ts';
+import { LoadState } from './load-state.ts';
 import { createPipelineConsumerConfig, Pipeline, type PipelinePlan } from './pipeline.ts';
 import type {
   AcknowledgedRecord,
@@ -88,7 +89,7 @@ export class ProducerWorker {
   #lastStateKey = '';
   /** Whether `initTransactions()` has returned, which selects the transaction version. */
   #hasInitialized = false;
-  #produceRequests = 0;
+  readonly #loadState = new LoadState();
 
   constructor(context: ProducerWorkerContext) {
     this.#context = context;
@@ -204,6 +205,8 @@ export class ProducerWorker {
         await this.#sendAutoRecords();
         await this.#requireProducer().flush();
         return this.#stopAuto();
+      case 'addLoadRecords':
+        return this.#loadState.addRecords(command.records);
       case 'commit':
         return this.#endTransaction('commit');
       case 'abort':
@@ -228,10 +231,7 @@ export class ProducerWorker {
     this.#print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
     const batchObserver = settings.reportsBatches === false ? {} : this.#batchReporter.observer;
     const observer: ClientObserver = {
-      ...batchObserver,
-      onRequest: ({ api }) => {
-        if (api === 'Produce') this.#produceRequests++;
-      },
+      ...this.#loadState.wrap(batchObserver),
       onResponse: (notice) => {
         batchObserver.onResponse?.(notice);
         this.#onResponse(notice);
@@ -361,10 +361,9 @@ export class ProducerWorker {
   async #load(plan: LoadPlan): Promise<Json> {
     const { clock, random, cpu } = this.#context;
     const topic = this.#settings?.topic ?? '';
-    const requests = () => this.#produceRequests;
     this.#print(`load to ${topic}`);
     const result = await runLoad(
-      { clock, random, cpu, producer: this.#requireProducer(), requests },
+      { clock, random, cpu, producer: this.#requireProducer(), state: this.#loadState },
       topic,
       plan,
     );

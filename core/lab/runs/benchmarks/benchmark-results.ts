@@ -9,6 +9,11 @@ import type { SummaryStats } from '#core/lab-api/views/scenario-views.ts';
 export type RunMetrics = {
   readonly acknowledged: number;
   readonly failed: number;
+  /** The names of the failed records' exceptions. */
+  readonly errors: readonly string[];
+  /** The records and batches in the log. */
+  readonly stored: number;
+  readonly batches: number;
   readonly recordsPerSecond: number;
   /** Median latency from `send()` to the acknowledgement. */
   readonly p50Ms: number;
@@ -22,12 +27,14 @@ export type RunMetrics = {
   readonly bytesOnDisk: number;
   /** Key and value bytes divided by `bytesOnDisk`. */
   readonly ratio: number;
+  /** The size of the batches before compression, divided by `bytesOnDisk`. */
+  readonly compressionRatio: number;
   /** Record counts, indexed by partition. */
   readonly recordsByPartition: readonly number[];
 };
 
 /** A metric that is summarised across runs. */
-export type MetricName = Exclude<keyof RunMetrics, 'recordsByPartition'>;
+export type MetricName = Exclude<keyof RunMetrics, 'recordsByPartition' | 'errors'>;
 
 /** One producer configuration in a benchmark, with all its runs. */
 export type BenchmarkVariantView = {

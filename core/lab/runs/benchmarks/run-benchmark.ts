@@ -1,7 +1,7 @@
 import type { Cancel } from '#core/base/clock.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { LabProcess } from '../../clients/producers/lab-process.ts';
-import type { LoadResult } from '../../clients/producers/load-plan.ts';
+import type { LoadRecord, LoadResult } from '../../clients/producers/load-plan.ts';
 import type { Cluster } from '../../sources/cluster.ts';
 import { type Load, sendLoad } from '../producer-actions.ts';
 import type { Run } from '../runner.ts';
@@ -28,6 +28,10 @@ interface BenchmarkOptions {
   /** Number of runs per variant. */
   readonly rounds: number;
   readonly load: BenchmarkLoad;
+  /** Replace the generated records. Each part is one message to a process. A load must not ask for more than there are. */
+  readonly records?: readonly (readonly LoadRecord[])[];
+  /** Called after each measured run. */
+  readonly onRun?: () => void;
 }
 
 /**
@@ -36,19 +40,20 @@ interface BenchmarkOptions {
  * @throws {TaskCancelledError}
  */
 export function runBenchmark(run: Run, options: BenchmarkOptions): Promise<readonly BenchmarkVariantView[]> {
-  const { rounds, load } = options;
+  const { rounds, load, onRun } = options;
   return withVariants(run, options, async (variants) => {
     const entries = variants.map((variant) => ({ ...variant, runs: [] as RunMetrics[] }));
     for (let round = 0; round < rounds; round++) {
       for (const { measure, runs } of round % 2 === 0 ? entries : entries.toReversed()) {
         runs.push(await measure(round === 0 ? load : { ...load, warmupCount: 0 }));
+        onRun?.();
       }
     }
     return entries.map(({ plan, runs }) => toVariantView(plan, runs));
   });
 }
 
-type VariantOptions = Omit<BenchmarkOptions, 'rounds' | 'load'>;
+type VariantOptions = Omit<BenchmarkOptions, 'rounds' | 'load' | 'onRun'>;
 
 /** A started variant. Its process and topic are reused across runs, so that the process stays warmed up. */
 interface Variant {
@@ -69,7 +74,15 @@ export function withVariants<T>(
 
 async function runVariants<T>(
   run: Run,
-  { experiment, contenders, partitions, brokers = 1, replicationFactor, injectFault }: VariantOptions,
+  {
+    experiment,
+    contenders,
+    partitions,
+    brokers = 1,
+    replicationFactor,
+    injectFault,
+    records = [],
+  }: VariantOptions,
   use: (variants: readonly Variant[]) => Promise<T>,
 ): Promise<T> {
   const replicas = assignReplicas(partitions, brokers, replicationFactor);
@@ -89,6 +102,8 @@ async function runVariants<T>(
       reportsBatches: false,
     });
     await run.task.race(ready);
+    for (const part of records)
+      await run.task.race(process.command({ kind: 'addLoadRecords', records: part }));
     clientIds.add(process.clientId);
     return { plan, measure: (load) => run.task.race(measureLoad(run, process, partitions, load)) };
   });
@@ -116,8 +131,9 @@ async function measureLoad(
   partitions: number,
   { warmupCount = 0, ...load }: BenchmarkLoad,
 ): Promise<RunMetrics> {
-  // Warm up in a separate load, so that its appends are not counted.
-  if (warmupCount > 0) await sendLoad(process, { ...load, ratePerSecond: 0, count: warmupCount });
+  // Warm up in a separate load, and wait for its appends, so that they are not counted.
+  if (warmupCount > 0)
+    await measureLoad(run, process, partitions, { ...load, ratePerSecond: 0, count: warmupCount });
   const recordsByPartition = new Array<number>(partitions).fill(0);
   const written: Appends = { batches: 0, bytes: 0, records: 0, recordsByPartition };
   // Counts the appends as they happen, because the journal would drop events during a long load.
@@ -143,6 +159,9 @@ function toRunMetrics(result: LoadResult, written: Appends): RunMetrics {
   return {
     acknowledged,
     failed,
+    errors: Object.keys(result.errors),
+    stored: written.records,
+    batches,
     recordsPerSecond: (acknowledged * 1000) / elapsedMs,
     p50Ms: latencyMs.p50,
     p99Ms: latencyMs.p99,
@@ -151,6 +170,7 @@ function toRunMetrics(result: LoadResult, written: Appends): RunMetrics {
     recordsPerBatch: written.records / batches,
     bytesOnDisk,
     ratio: bytes / bytesOnDisk,
+    compressionRatio: result.uncompressedBytes / bytesOnDisk,
     recordsByPartition,
   };
 }

@@ -6,12 +6,14 @@ export interface BenchmarkVariantPlan {
   readonly id: string;
   readonly config: { readonly [key: string]: string };
   /** The Java client release whose defaults and behaviour the producer follows. Defaults to the latest. */
-  readonly release?: string;
+  readonly release?: string | undefined;
 }
 
 const METRICS = [
   'acknowledged',
   'failed',
+  'stored',
+  'batches',
   'recordsPerSecond',
   'p50Ms',
   'p99Ms',
@@ -20,6 +22,7 @@ const METRICS = [
   'recordsPerBatch',
   'bytesOnDisk',
   'ratio',
+  'compressionRatio',
 ] satisfies readonly MetricName[];
 
 /**

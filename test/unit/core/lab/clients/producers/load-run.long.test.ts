@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LoadPlan } from '#core/lab/clients/producers/load-plan.ts';
 import { runLoad } from '#core/lab/clients/producers/load-run.ts';
+import { LoadState } from '#core/lab/clients/producers/load-state.ts';
 import { ClientHarness } from '../../../../../support/client/client-harness.ts';
 
 const PLAN: LoadPlan = {
@@ -20,9 +21,9 @@ function simulateLoad(
   const producer = harness.producer(config);
   let cpuMs = 0;
   const cpu = { usage: () => ({ userMs: cpuMs++ * 10, systemMs: 1 }) };
-  const requests = () => 0;
+  const state = new LoadState();
   const { clock, random } = harness.platform;
-  return harness.settle(runLoad({ clock, random, cpu, producer, requests }, 't', { ...PLAN, ...plan }));
+  return harness.settle(runLoad({ clock, random, cpu, producer, state }, 't', { ...PLAN, ...plan }));
 }
 
 function countRecords(harness: ClientHarness): number {
