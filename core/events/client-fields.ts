@@ -41,15 +41,39 @@ export const PROCESS_SETTINGS = {
   config: CONFIG,
   profile: optional(oneOf('2.x', '3.x', '4.x')),
   release: optional(name),
+  autoRate: optional(decimal),
   template: optional(
     struct({
       key: preview,
       value: nullable(freeText),
       headers: list(struct({ key: freeText, value: freeText })),
+      topic: optional(name),
+      partition: optional(integer),
     }),
   ),
-  templateTopic: optional(
-    struct({ name, createdAtMs: time, deletionCount: optional(integer), hasDeletedRecords: optional(flag) }),
+  list: optional(
+    struct({
+      id: name,
+      count: integer,
+      topics: list(name),
+      name: freeText,
+      reading: struct({
+        form: oneOf('jsonRecords', 'jsonValues', 'tableRecords', 'tableRows', 'lines'),
+        keyField: optional(freeText),
+        keySeparator: optional(freeText),
+      }),
+    }),
+  ),
+  recordTopics: optional(
+    list(
+      struct({
+        name,
+        createdAtMs: time,
+        isNamed: optional(flag),
+        deletionCount: optional(integer),
+        hasDeletedRecords: optional(flag),
+      }),
+    ),
   ),
   launchTopics: optional(list(struct({ name, createdAtMs: time }))),
   consumer: optional(

@@ -781,7 +781,7 @@ const DIRECT_EVENTS = {
       isLaunch: flag,
       ...PROCESS_SETTINGS,
     },
-    'A lab process is being launched, or its auto mode or commit mode changed.',
+    'A lab process is being launched, or its records, auto mode or commit mode changed.',
   ),
   'process.started': event(
     {
@@ -826,6 +826,8 @@ const DIRECT_EVENTS = {
       pendingRecords: integer,
       /** The values of `{x}` and `{n}` in the last record generated from the producer's template. */
       lastRecord: optional(struct({ letter: name, number: integer })),
+      /** The index of the next record of its list, and of the one with which a restart would continue. */
+      listPosition: optional(struct({ next: integer, committed: integer })),
     },
     "The number of a producer's records that are neither acknowledged nor failed changed, or the number of its last record did.",
     'high',

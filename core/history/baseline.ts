@@ -169,6 +169,7 @@ function describeProcess({ cluster }: History, described: Process, at: Seq, emit
     process: processId,
     pendingRecords: described.pendingRecords,
     lastRecord: described.lastRecord,
+    listPosition: described.listPosition,
   });
   if (consumer === undefined) return;
   const runs = cluster

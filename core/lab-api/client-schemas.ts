@@ -16,7 +16,7 @@ import {
   record,
   string,
 } from 'valibot';
-import { integerBetween, topic, transactionalId } from './common-schemas.ts';
+import { integerBetween, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 
 const recordText = pipe(string(), maxLength(65_536));
 /** A `RecordTemplate`. */
@@ -24,13 +24,22 @@ export const recordTemplate = object({
   key: nullable(recordText),
   value: nullable(recordText),
   headers: pipe(array(object({ key: recordText, value: recordText })), maxLength(100), readonly()),
+  topic: optional(topic),
+  partition: optional(partitionNumber),
 });
 /** Transactions or sends per second in auto mode. */
 export const rate = pipe(number(), minValue(0), maxValue(1000));
 
 const datedTopic = { name: topic, createdAtMs: integerBetween(0, Number.MAX_SAFE_INTEGER) };
 
-/** `ProducerSettings` without `consumer`. */
+const recordTopic = object({
+  ...datedTopic,
+  isNamed: optional(boolean()),
+  deletionCount: optional(integerBetween(0, Number.MAX_SAFE_INTEGER)),
+  hasDeletedRecords: optional(boolean()),
+});
+
+/** `ProducerSettings` without `consumer` and `list`. */
 export const producerSettings = object({
   name: pipe(string(), maxLength(200)),
   hasOwnName: optional(boolean()),
@@ -38,14 +47,9 @@ export const producerSettings = object({
   topic,
   recordsPerTransaction: integerBetween(1, 10_000),
   transactionsPerSecond: rate,
+  autoRate: optional(rate),
   template: optional(recordTemplate),
-  templateTopic: optional(
-    object({
-      ...datedTopic,
-      deletionCount: optional(integerBetween(0, Number.MAX_SAFE_INTEGER)),
-      hasDeletedRecords: optional(boolean()),
-    }),
-  ),
+  recordTopics: optional(pipe(array(recordTopic), maxLength(1000), readonly())),
   launchTopics: optional(pipe(array(object(datedTopic)), maxLength(2), readonly())),
   transactionTimeoutMs: integerBetween(1, 900_000),
   config: record(string(), string()),

@@ -54,6 +54,8 @@ import { compareContract } from './compare/compare-contract.ts';
 import { CHALLENGE_IDS, LESSON_IDS, SAVED_EXAMPLES, type SavedExample } from './course-outline.ts';
 import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
+import { listOrigin, listPosition } from './records/list-setting.ts';
+import type { ListRecord } from './records/record-list.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import { FIGURE, RECORDED_RUN } from './story-schema.ts';
@@ -110,8 +112,14 @@ const processRef = object({ process: pipe(string(), minLength(1)) });
 const brokerRef = nullable(object({ nodeId }));
 const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });
 
+const recordCount = integerBetween(1, 10_000);
 /** Without a template, the producer generates sample orders. */
-const records = { count: integerBetween(1, 10_000), template: optional(recordTemplate) };
+const records = { count: optional(recordCount), template: optional(recordTemplate) };
+/** A pattern, or a list whose `formatListLine`s were uploaded. An edit of the present list passes the `position` at which to continue. */
+const ownRecords = union([
+  object({ template: recordTemplate }),
+  object({ upload: string(), ...listOrigin, position: optional(listPosition) }),
+]);
 const partitionCount = integerBetween(1, 1000);
 const logConfigs = pipe(record(string(), pipe(string(), maxLength(100))), readonly());
 const logAction = object({ topic, partition: integerBetween(0, 2 ** 31 - 1), isConfirmed: boolean() });
@@ -355,17 +363,40 @@ export const labContract = {
   /** Restarts an exited producer in a new OS process, with the same lab process ID and settings. */
   'producers.restart': command(processRef).returns<ProcessView>(),
   'producers.begin': command(processRef).returns<ProcessView>(),
-  /** Responds once the records are passed to `send()`, without flushing. Their results appear in the process output. */
+  /**
+   * Changes what a producer of the sandbox and its other instances send, how many records each Send takes, and the rate of auto mode.
+   * It creates the topics that the records name, and consumes the upload.
+   */
+  'producers.setRecords': command(
+    object({
+      ...processRef.entries,
+      records: optional(ownRecords),
+      count: optional(recordCount),
+      perSecond: optional(rate),
+    }),
+  ).returns<ProcessView>(),
+  /** Returns up to `count` records of a producer's list. It returns fewer if they are large, but at least one if there is any. */
+  'producers.readList': query(
+    object({ ...processRef.entries, from: listPosition, count: recordCount }),
+  ).returns<readonly ListRecord[]>(),
+  /** Makes a producer and its other instances start their list again from the top. */
+  'producers.rewindList': command(processRef).returns<ProcessView>(),
+  /** Sends a null value with the key of the producer's last record. */
+  'producers.sendTombstone': command(processRef).returns<ProcessView>(),
+  /**
+   * Sends the producer's next records or, given a `count`, that many of `template` without changing its settings. Responds once they are
+   * passed to `send()`, without flushing. Their results appear in the process output.
+   */
   'producers.send': command(object({ ...processRef.entries, ...records })).returns<ProcessView>(),
   'producers.flush': command(processRef).returns<ProcessView>(),
-  /** Sends the records `perSecond` times per second, each time in a transaction if the producer is transactional. */
+  /** Sends the producer's records at its rate until its list ends, each time in a transaction if the producer is transactional. */
   'producers.startAuto': command(
-    object({ ...processRef.entries, ...records, perSecond: rate }),
+    object({ ...processRef.entries, ...records, perSecond: optional(rate) }),
   ).returns<null>(),
   'producers.stopAuto': command(processRef).returns<null>(),
   /** Kills the process after the records of its next auto-mode transaction are acknowledged, before the commit. */
   'producers.killInTransaction': command(processRef).returns<ProcessView>(),
-  /** Kills the process and restarts it with new settings, because a Kafka producer's configuration is immutable. */
+  /** Kills the process and restarts it with new settings, because a Kafka producer's configuration is immutable. It keeps its records. */
   'producers.configure': command(
     object({ ...processRef.entries, settings: producerSettings }),
   ).returns<ProcessView>(),

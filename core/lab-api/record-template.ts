@@ -1,5 +1,15 @@
-/** The values of `{x}` and `{n}` in a record template. */
-export type RecordName = { readonly letter: string; readonly number: number };
+import type { ProducerSettings, RecordName, RecordTemplate } from './views/lab-views.ts';
+
+/** What a producer of the sandbox sends until it is given other records. */
+export const DEFAULT_TEMPLATE: RecordTemplate = { key: '{x}-{n}', value: 'item-{n}', headers: [] };
+
+/** Returns the topics that a producer's pattern or list names. Its other records go to its own topic. */
+export function listNamedTopics({
+  template,
+  list,
+}: Pick<ProducerSettings, 'template' | 'list'>): readonly string[] {
+  return list?.topics ?? (template?.topic === undefined ? [] : [template.topic]);
+}
 
 /** Replaces every `{x}` and `{n}` in a text of a record template. */
 export function fillPlaceholders(text: string, { letter, number }: RecordName): string {

@@ -39,6 +39,7 @@ import {
 } from './clients/lab-clients.ts';
 import type { ProcessLauncher } from './clients/producers/launcher.ts';
 import { ProcessManager } from './clients/producers/process-manager.ts';
+import { RecordLists } from './clients/producers/record-lists.ts';
 import { listPositionNotes } from './export/drafts.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
 import { SavedRuns } from './export/saved-runs.ts';
@@ -301,7 +302,7 @@ export class Lab implements LabContext {
       // The clusters of lessons and trials have no sandbox.
       if (options.keepsSandbox || options.restart)
         lab.#recording.add(bus.subscribe((event) => lab.removals.handle(event)));
-      for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);
+      for (const settings of copy?.clients ?? []) lab.processes.addStopped({ settings });
       if (options.keepsSandbox && options.snapshotPlatform) {
         // A copy's own directory is temporary, so its runs are saved in the user's.
         const directories = {
@@ -368,6 +369,7 @@ export class Lab implements LabContext {
       clock,
       bus,
       launcher,
+      lists: new RecordLists(platform),
       connection: createProcessConnection(cluster),
       findFrame: (clientId, api, errorCode) => history.clients.findLastFrame(clientId, api, errorCode),
       findTopic: (name) => cluster.metadata.topic(name),
@@ -554,6 +556,7 @@ export class Lab implements LabContext {
       store.clear();
     this.removals.clear();
     this.processes.recordNumbers.clear();
+    this.processes.pruneLists();
     this.recipes = [];
     forgetTicks();
     this.launchTarget = null;

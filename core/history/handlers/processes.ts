@@ -40,6 +40,7 @@ export interface Process extends Pick<Configuration, 'workspace' | 'clientId' | 
   readonly reported: EventPayload<'process.belief'> | undefined;
   readonly pendingRecords: number;
   readonly lastRecord: EventPayload<'process.counted'>['lastRecord'];
+  readonly listPosition?: EventPayload<'process.counted'>['listPosition'];
   /** Undefined unless it is a live consumer or processor that has polled. */
   readonly member: MemberStatus | undefined;
   readonly consumption: Consumption;
@@ -89,7 +90,11 @@ export class Processes {
     else if (type === 'process.started') this.#update(event, { osPid: data.osPid });
     else if (type === 'process.belief') this.#update(event, { reported: data });
     else if (type === 'process.counted')
-      this.#update(event, { pendingRecords: data.pendingRecords, lastRecord: data.lastRecord });
+      this.#update(event, {
+        pendingRecords: data.pendingRecords,
+        lastRecord: data.lastRecord,
+        listPosition: data.listPosition,
+      });
     else if (type === 'process.polled') this.#onPolled(event);
     else if (type === 'producer.batchCreated') this.#onBatchCreated(event);
     else if (type === 'process.removed') this.#processes.set(data.process, seq, undefined);

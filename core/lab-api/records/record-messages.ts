@@ -6,6 +6,12 @@ export const recordMessage = defineMessages({
   'records.none': 'There are no records.',
   'records.tooMany': 'There are more than {max} records. Use a part of them.',
   'records.tooLarge': 'The records are larger than {max} MiB. Use a part of them.',
+  'records.corrupt': 'The list of records is missing or damaged. Give the producer its records again.',
+  'records.tooManyTopics': 'The records name {count} topics, but a list can write to at most {max}.',
+  'records.noPartition':
+    'A record is for partition {partition} of {topic}, whose last partition is {last}. Change the record, or give the topic more partitions.',
+  'records.atEnd':
+    'Producer {process} is at the end of its list. Start again from the top, or give it other records.',
   'records.invalidJson': 'The JSON that starts here is not valid ({reason}).',
   'records.textAfterJson':
     'More text follows the JSON value. Put each value on its own line, or give a key separator.',
@@ -32,6 +38,13 @@ export const recordMessagesKo: Translation<typeof recordMessage> = {
   'records.none': '레코드가 없습니다.',
   'records.tooMany': '레코드가 {max}개를 넘습니다. 일부만 사용하세요.',
   'records.tooLarge': '레코드가 {max} MiB를 넘습니다. 일부만 사용하세요.',
+  'records.corrupt': '레코드 목록이 없거나 손상되었습니다. 프로듀서의 레코드를 다시 지정하세요.',
+  'records.tooManyTopics':
+    '레코드에 지정된 토픽이 {count}개입니다. 목록 하나로는 토픽 {max}개까지만 쓸 수 있습니다.',
+  'records.noPartition':
+    '{topic} 토픽의 파티션은 {last}번까지인데 {partition}번으로 보내는 레코드가 있습니다. 레코드를 고치거나 파티션을 늘리세요.',
+  'records.atEnd':
+    '프로듀서 {process}의 목록이 끝났습니다. 처음부터 다시 시작하거나 다른 레코드를 지정하세요.',
   'records.invalidJson': '여기서 시작하는 JSON이 올바르지 않습니다({reason}).',
   'records.textAfterJson':
     'JSON 값 뒤에 다른 내용이 있습니다. 한 줄에 값을 하나씩 쓰거나 키 구분자를 지정하세요.',

@@ -12,7 +12,7 @@ import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { BatchView, MarkerCause, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { LabErrorCode } from '../lab-error-code.ts';
-import type { RecordName } from '../record-template.ts';
+import type { ListSetting } from '../records/list-setting.ts';
 import type { WindowSettings } from '../window-settings.ts';
 import type { Workspace } from '../workspace.ts';
 import type {
@@ -199,13 +199,23 @@ export type RecordTemplate = {
   /** Null for a tombstone. */
   readonly value: string | null;
   readonly headers: readonly { readonly key: string; readonly value: string }[];
+  /** Defaults to the producer's own. */
+  readonly topic?: string | undefined;
+  /** By default the partitioner chooses. */
+  readonly partition?: number | undefined;
 };
+
+/** The values of `{x}` and `{n}` in a record template. */
+export type RecordName = { readonly letter: string; readonly number: number };
 
 /** Identifies a topic among all that have had its name. `createdAtMs` (epoch ms) is 0 if it is unknown. */
 export type DatedTopic = { readonly name: string; readonly createdAtMs: number };
 
-type TemplateTopic = DatedTopic & {
-  /** The topic's number of DeleteRecords requests when the template was set. Defaults to 0. */
+/** A topic for which a pattern or a list has been used. */
+export type RecordTopic = DatedTopic & {
+  /** True if it gets the records that name it. Otherwise it gets those that name no topic. */
+  readonly isNamed?: boolean | undefined;
+  /** The topic's number of DeleteRecords requests at that time. Defaults to 0. */
   readonly deletionCount?: number | undefined;
   /** True once there has been another. */
   readonly hasDeletedRecords?: boolean | undefined;
@@ -223,10 +233,14 @@ export type ProducerSettings = {
   readonly recordsPerTransaction: number;
   /** Rate of automatic transactions. 0 disables them. */
   readonly transactionsPerSecond: number;
-  /** The template for the records that are sent automatically. Defaults to sample orders. */
+  /** The rate at which `producers.startAuto` starts. Defaults to 1. */
+  readonly autoRate?: number | undefined;
+  /** The pattern of its records. Without it and `list`, the sandbox sends `DEFAULT_TEMPLATE`, and a script sample orders. */
   readonly template?: RecordTemplate | undefined;
-  /** The topic for which `template` was set. A template repeats its records, so it is exported only with them. The lab sets this. */
-  readonly templateTopic?: TemplateTopic | undefined;
+  /** Its records, instead of a pattern. The lab sets this. */
+  readonly list?: ListSetting | undefined;
+  /** Every topic for which `template` or `list` has been used. They repeat its records, so they are exported only with them. The lab sets this. */
+  readonly recordTopics?: readonly RecordTopic[] | undefined;
   /** The topics of a sandbox client at its last launch, which it can outlive. The lab sets this. */
   readonly launchTopics?: readonly DatedTopic[] | undefined;
   readonly transactionTimeoutMs: number;
@@ -293,6 +307,16 @@ export type ProcessView = ClientSummary & {
   readonly pendingRecords: number;
   /** The letter and number of the last record generated from the template. Undefined until the producer is initialised. */
   readonly lastRecord?: RecordName | undefined;
+  /** Set if the producer has a list. If it has ended or is fenced, this is where a restart continues. */
+  readonly list?:
+    | {
+        /** The index of the next record. */
+        readonly position: number;
+        readonly isAtEnd: boolean;
+        /** The key of the next record, or else its value, in the window's notation. Only the lab's present has it. */
+        readonly nextLabel?: string | undefined;
+      }
+    | undefined;
   /** The call that timed out, so that the producer does not have its result and must retry it. */
   readonly timedOutCall?: 'commit' | 'abort' | undefined;
   /** The protocol that its transactional producer uses: 1 or 2. */

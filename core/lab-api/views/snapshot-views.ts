@@ -199,6 +199,8 @@ export type SnapshotPlanView = {
   /** The name of the selection, and the number of steps that it keeps. */
   readonly name: RunName;
   readonly stepCount: number;
+  /** The number of records of producers' lists that have not been sent, and that a log snapshot has unless it is redacted. */
+  readonly unsentRecordCount: number;
   /** The notes whose step or record it does not have. */
   readonly omittedNotes: readonly Note[];
   /** The lab's recipe, if the selection has only its topics. Null for an opened file, which has a single draft. */

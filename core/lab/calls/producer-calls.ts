@@ -1,15 +1,30 @@
+import { PRESENT } from '#core/history/timeline.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
+import { Checkpoint } from '../clients/producers/checkpoint.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
 import { createNoProcessError } from '../clients/producers/process-manager.ts';
 import { validateProducer } from '../clients/producers/validate-producer.ts';
 import type { Lab } from '../lab.ts';
+import {
+  checkNextRecords,
+  labelNextRecord,
+  prepareRecords,
+  readListPage,
+  readProducerList,
+  rewindList,
+  setList,
+  setPattern,
+} from '../sandbox/producer-records.ts';
 import { ensureTopic } from '../sandbox/sandbox-topics.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
+import { requireSnapshots } from './snapshot-calls.ts';
 import type { SourceQueries } from './source-queries.ts';
 
 type ProcessAction = ProcessView['availableCommands'][number];
@@ -17,9 +32,13 @@ type ProcessAction = ProcessView['availableCommands'][number];
 /** The query that lists the lab's processes, running or recorded. */
 export const PRODUCER_QUERIES: SourceQueries<'producers'> = {
   'producers.list': async (_, { getSource }) => {
-    const { state, lastSeq } = await getSource();
+    const { state, lastSeq, lab, at } = await getSource();
     const value = state?.history.processes.list(state.at).map((each) => toProcessView(each, state)) ?? [];
-    return { seq: lastSeq, value };
+    if (lab === undefined || at !== PRESENT) return { seq: lastSeq, value };
+    // A damaged list is reported when its producer is started.
+    for (const { settings } of value)
+      if (settings.list) await readProducerList(lab, settings).catch(() => undefined);
+    return { seq: lastSeq, value: value.map((view) => labelNextRecord(lab, view)) };
   },
 };
 
@@ -40,11 +59,13 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     },
     'producers.start': (settings) => startProcess(lab, settings, 'sandbox'),
     'producers.startSecondInstance': ({ process: processId }) => {
-      const { settings, workspace } = processes.get(processId);
-      return startProcess(lab, settings, workspace);
+      const { settings, workspace, listCheckpoint } = processes.get(processId);
+      return startProcess(lab, settings, workspace, listCheckpoint);
     },
-    'producers.restart': async ({ process: id }) =>
-      toView((await processes.restart(processes.get(id))).process),
+    'producers.restart': async ({ process: id }) => {
+      await prepareRecords(lab, processes.get(id).settings);
+      return toView((await processes.restart(processes.get(id))).process);
+    },
     'producers.pause': ({ process: id }) => act(id, 'pause', (process) => process.pause()),
     'producers.resume': ({ process: id }) => act(id, 'resume', (process) => process.resume()),
     'producers.kill': ({ process: id }) => act(id, 'kill', (process) => process.kill()),
@@ -52,28 +73,31 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     'producers.commit': ({ process: id }) =>
       act(id, 'commit', (process) => process.command({ kind: 'commit' })),
     'producers.abort': ({ process: id }) => act(id, 'abort', (process) => process.command({ kind: 'abort' })),
+    'producers.setRecords': async (input) => toView(await setRecords(lab, input)),
+    'producers.readList': (input) => readListPage(lab, input),
+    'producers.rewindList': ({ process: id }) => {
+      rewindList(lab, processes.get(id));
+      return toView(processes.get(id));
+    },
     'producers.send': ({ process: id, count, template }) =>
-      act(id, 'send', (process) => process.command({ kind: 'sendAsync', count, template })),
+      act(id, 'send', (process) =>
+        count === undefined
+          ? sendNext(lab, process)
+          : process.command({ kind: 'sendAsync', count, template }),
+      ),
+    'producers.sendTombstone': ({ process: id }) => act(id, 'send', sendTombstone),
     'producers.flush': ({ process: id }) => act(id, 'send', (process) => process.command({ kind: 'flush' })),
-    'producers.startAuto': ({ process: processId, perSecond, count, template }) =>
-      processes
-        .get(processId)
-        .setAuto({ transactionsPerSecond: perSecond, recordsPerTransaction: count, template }),
+    'producers.startAuto': (input) => startAuto(lab, input),
     'producers.stopAuto': ({ process: processId }) =>
       processes.get(processId).setAuto({ transactionsPerSecond: 0 }),
     'producers.killInTransaction': ({ process: id }) =>
       act(id, 'kill', async (process) => {
+        checkNextRecords(lab, process);
         await process.command({ kind: 'haltInTransaction' });
         await process.kill();
       }),
-    'producers.configure': async ({ process: id, settings }) => {
-      const process = processes.get(id);
-      await prepareLaunch(lab, settings, process.workspace);
-      await process.kill();
-      process.settings = settings;
-      await processes.restart(process);
-      return toView(process);
-    },
+    'producers.configure': async ({ process: id, settings }) =>
+      toView(await configure(lab, processes.get(id), settings)),
     'producers.dismiss': ({ process: processId }) => {
       processes.dismiss(processId);
       lab.stepper.forget(processId);
@@ -81,14 +105,85 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
   };
 }
 
+async function setRecords(
+  lab: Lab,
+  { process: id, records, count, perSecond }: InputOf<'producers.setRecords'>,
+): Promise<LabProcess> {
+  const process = lab.processes.get(id);
+  if (process.workspace !== 'sandbox' || process.settings.consumer)
+    throw createUnavailableError(process, 'setRecords');
+  if (records && 'upload' in records) await setList(lab, process, records, requireSnapshots(lab).transfers);
+  else if (records) await setPattern(lab, process, records.template);
+  if ((count ?? perSecond) === undefined) return process;
+  for (const each of lab.processes.listInstances(process)) {
+    const { recordsPerTransaction, autoRate, transactionsPerSecond } = each.settings;
+    each.setAuto({
+      recordsPerTransaction: count ?? recordsPerTransaction,
+      autoRate: perSecond ?? autoRate,
+      ...(perSecond && transactionsPerSecond > 0 && { transactionsPerSecond: perSecond }),
+    });
+  }
+  return process;
+}
+
+function sendNext(lab: Lab, process: LabProcess): Promise<unknown> {
+  const { list, recordsPerTransaction: count, template = DEFAULT_TEMPLATE } = process.settings;
+  checkNextRecords(lab, process);
+  return process.command(
+    list ? { kind: 'sendFromList', isTombstone: false } : { kind: 'sendAsync', count, template },
+  );
+}
+
+function sendTombstone(process: LabProcess): Promise<unknown> {
+  const { list, template = DEFAULT_TEMPLATE } = process.settings;
+  return process.command(
+    list
+      ? { kind: 'sendFromList', isTombstone: true }
+      : { kind: 'sendAsync', count: 1, template: { ...template, value: null, headers: [] } },
+  );
+}
+
+async function startAuto(
+  lab: Lab,
+  { process: id, count, perSecond, template }: InputOf<'producers.startAuto'>,
+): Promise<void> {
+  const process = lab.processes.get(id);
+  const { settings } = process;
+  const pattern =
+    template ?? (count === undefined && !settings.list && !settings.template ? DEFAULT_TEMPLATE : undefined);
+  if (pattern) await setPattern(lab, process, pattern);
+  checkNextRecords(lab, process);
+  process.setAuto({
+    transactionsPerSecond: perSecond ?? (settings.autoRate || 1),
+    recordsPerTransaction: count ?? settings.recordsPerTransaction,
+  });
+}
+
+async function configure(lab: Lab, process: LabProcess, changed: ProducerSettings): Promise<LabProcess> {
+  const withRecords = (): ProducerSettings => {
+    const { template, list, recordTopics, autoRate } = process.settings;
+    return { ...changed, template, list, recordTopics, autoRate };
+  };
+  await prepareLaunch(lab, withRecords(), process.workspace);
+  await process.kill();
+  const { transactionalId, topic } = process.settings;
+  // It is no longer an instance of the same producer.
+  if (changed.transactionalId !== transactionalId || changed.topic !== topic)
+    process.listCheckpoint = new Checkpoint(process.listCheckpoint.decided);
+  process.settings = withRecords();
+  await lab.processes.restart(process);
+  return process;
+}
+
 /** Starts a process for the user, creating its topic if necessary. It may still be initialising when this resolves. */
 export async function startProcess(
   lab: Lab,
   settings: ProducerSettings,
   workspace: Workspace,
+  listCheckpoint?: Checkpoint,
 ): Promise<ProcessView> {
   await prepareLaunch(lab, settings, workspace);
-  const { process } = await lab.processes.start(settings, { workspace });
+  const { process } = await lab.processes.start(settings, { workspace, listCheckpoint });
   return describeProcess(lab, process);
 }
 
@@ -97,6 +192,7 @@ async function prepareLaunch(lab: Lab, settings: ProducerSettings, workspace: Wo
   await lab.cluster.refresh?.();
   // Checked first, so that no topic is created for a rejected process.
   lab.workspaces.checkProcess(workspace, settings);
+  await prepareRecords(lab, settings);
   if (settings.consumer !== undefined) await ensureTopic(lab, settings.consumer.topic);
   await ensureTopic(lab, settings.topic);
 }
@@ -105,7 +201,7 @@ async function prepareLaunch(lab: Lab, settings: ProducerSettings, workspace: Wo
 function describeProcess(lab: Lab, { id }: LabProcess): ProcessView {
   const process = lab.history.processes.find(id);
   if (process === undefined) throw createNoProcessError(id);
-  return toProcessView(process, createPresentState(lab));
+  return labelNextRecord(lab, toProcessView(process, createPresentState(lab)));
 }
 
 function createUnavailableError(process: LabProcess, action: string): Error {

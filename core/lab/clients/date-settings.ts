@@ -1,12 +1,13 @@
-import type { DatedTopic, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { listNamedTopics } from '#core/lab-api/record-template.ts';
+import type { DatedTopic, ProducerSettings, RecordTopic } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterTopic } from '../sources/cluster.ts';
 
 /** Returns the topic that has a name now. */
 export type FindTopic = (name: string) => Pick<ClusterTopic, 'createdAtMs' | 'deletionCount'> | undefined;
 
 /**
- * Returns settings that record which topics they belong to. A template keeps the topic that it already has, and is marked if records were
- * deleted from that topic since it was set, even while the lab was closed.
+ * Returns settings that record which topics they belong to. A pattern or a list keeps the topics that it already has, and each is marked
+ * if records were deleted from it since, even while the lab was closed.
  * @param isLaunch True if the client is about to use the present topics. Otherwise only missing records are added.
  */
 export function dateSettings(
@@ -14,7 +15,7 @@ export function dateSettings(
   findTopic: FindTopic,
   isLaunch: boolean,
 ): ProducerSettings {
-  const { topic, consumer, template, templateTopic, launchTopics } = settings;
+  const { topic, consumer, template, list, launchTopics } = settings;
   const date = (name: string): DatedTopic => {
     const stored = launchTopics?.find((each) => each.name === name)?.createdAtMs;
     const present = findTopic(name)?.createdAtMs;
@@ -25,15 +26,27 @@ export function dateSettings(
     const present = findTopic(name);
     return (present?.createdAtMs ?? 0) === createdAtMs ? (present?.deletionCount ?? 0) : 0;
   };
-  // Nothing tells when a restored template without a topic was set, so every deletion counts as a later one.
-  const origin = templateTopic ?? {
-    ...date(topic),
-    deletionCount: isLaunch ? countDeletions(date(topic)) : 0,
-  };
-  const hasDeletedRecords = countDeletions(origin) > (origin.deletionCount ?? 0);
+  const recorded = settings.recordTopics ?? [];
+  const used: RecordTopic[] = [
+    ...(template?.topic === undefined ? [date(topic)] : []),
+    ...listNamedTopics(settings).map((name) => ({ ...date(name), isNamed: true })),
+  ];
+  const added = used
+    .filter(
+      (each) => (isLaunch || recorded.length === 0) && !recorded.some((other) => isSameUse(each, other)),
+    )
+    // Nothing tells when a restored template without a topic was set, so every deletion counts as a later one.
+    .map((each) => ({ ...each, deletionCount: isLaunch ? countDeletions(each) : 0 }));
+  const recordTopics = [...recorded, ...added].map((each) =>
+    countDeletions(each) > (each.deletionCount ?? 0) ? { ...each, hasDeletedRecords: true } : each,
+  );
   return {
     ...settings,
     launchTopics: [...new Set([topic, consumer?.topic ?? topic])].map(date),
-    ...(template && { templateTopic: hasDeletedRecords ? { ...origin, hasDeletedRecords } : origin }),
+    ...((template ?? list) && { recordTopics }),
   };
+}
+
+function isSameUse(a: RecordTopic, b: RecordTopic): boolean {
+  return a.name === b.name && a.createdAtMs === b.createdAtMs && a.isNamed === b.isNamed;
 }

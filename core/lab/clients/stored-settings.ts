@@ -1,11 +1,16 @@
 import * as v from 'valibot';
 import { IMPLEMENTED_PRODUCER_KEYS } from '#core/config/client/implemented-keys.ts';
 import { consumerSettings, producerSettings } from '#core/lab-api/client-schemas.ts';
+import { listSetting } from '#core/lab-api/records/list-setting.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 
 /** The lab sets these itself. */
 const MANAGED_KEYS = new Set(['bootstrap.servers', 'client.id', 'transactional.id']);
-const CLIENT_SETTINGS = v.object({ ...producerSettings.entries, consumer: v.optional(consumerSettings) });
+const CLIENT_SETTINGS = v.object({
+  ...producerSettings.entries,
+  consumer: v.optional(consumerSettings),
+  list: v.optional(listSetting),
+});
 
 /** Converts a client's stored settings to ones that the sandbox's own dialogs could have produced. Returns undefined if they are invalid. */
 export function parseClientSettings(stored: unknown): ProducerSettings | undefined {

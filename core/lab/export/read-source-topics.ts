@@ -75,7 +75,7 @@ function listClientTopics(recording: Recording): readonly DatedTopic[] {
       processes.list(first).map(({ settings }) => settings),
     ),
     ...listRecordedEvents(recording).flatMap(({ type, data }) => (type === 'process.configured' ? data : [])),
-  ].flatMap(({ launchTopics = [], templateTopic }) => launchTopics.concat(templateTopic ?? []));
+  ].flatMap(({ launchTopics = [], recordTopics = [] }) => launchTopics.concat(recordTopics));
 }
 
 /** Joins the deleted topics of consecutive runs of the demo, of which every rehearsal would otherwise leave a row. */

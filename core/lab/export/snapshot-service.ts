@@ -171,6 +171,7 @@ export class SnapshotService {
       topicKeys: selected.choice.selected.map(({ key }) => key),
       partitions: logs.partitions,
       name: nameRun(kept),
+      unsentRecordCount: 0,
       stepCount: kept?.steps.length ?? 0,
       ...matchRecipe(kept?.steps ?? [], recipes, selected.choice.selected, lab),
       omittedNotes: exported.story?.notes?.filter((note) => !kept?.notes.includes(note)) ?? [],

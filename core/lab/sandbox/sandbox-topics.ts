@@ -4,6 +4,7 @@ import { PRESENT } from '#core/history/timeline.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { createTopic } from '../clients/lab-clients.ts';
@@ -14,7 +15,8 @@ import type { LabState } from '../sources/lab-state.ts';
 import { rememberCreatedTopic } from './created-topics.ts';
 import { TOPIC_DISK_LIMITS } from './disk-limits.ts';
 
-const DEFAULT_PARTITIONS = 2;
+/** The partition count of a topic that is created for a client. */
+export const DEFAULT_PARTITIONS = 2;
 
 /** @throws {LabError} BAD_INPUT if the topic belongs to a coordinator. */
 export function rejectInternalTopic(topic: string): void {
@@ -70,7 +72,8 @@ export async function ensureTopic(lab: Lab, topic: string): Promise<void> {
     await createSandboxTopic(lab, topic, DEFAULT_PARTITIONS);
 }
 
-/** Deletes a topic after removing the lab processes that write to it, whose next Metadata request would create it again. */
+/** Deletes a topic after removing the lab processes that write to it, whose next Metadata request would create it again. One
+ * whose records only name it is killed, and keeps its card. */
 export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void> {
   await checkSandboxTopic(lab, topic);
   requireRunningBroker(lab.cluster);
@@ -84,6 +87,8 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
     );
   const isStepping = writers.some(({ id }) => isStepped(lab.history, id, PRESENT));
   await Promise.all(writers.map((process) => lab.processes.remove(process)));
+  for (const process of lab.processes.all())
+    if (listNamedTopics(process.settings).includes(topic)) await process.kill();
   if (isStepping) lab.stepper.stop('dropped');
   await abortTransactions(lab, topic, writers);
   if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
 import type { EventType, Json } from '#core/events/events.ts';
+import { listPosition } from '#core/lab-api/records/list-setting.ts';
 import { PROCESS_LABEL } from '../clients/producers/process-manager.ts';
 import { NUMBERED_IDS_MAX } from '../clients/producers/record-numbers.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
@@ -12,7 +13,13 @@ const STATE_KEY = 'clients';
 /** Dead clients stay listed until the user removes them, so their number has no other limit. */
 const CLIENTS_MAX = 100;
 const CLIENTS = v.pipe(
-  v.array(v.object({ label: v.pipe(v.string(), v.regex(PROCESS_LABEL)), settings: v.unknown() })),
+  v.array(
+    v.object({
+      label: v.pipe(v.string(), v.regex(PROCESS_LABEL)),
+      settings: v.unknown(),
+      listPosition: v.optional(listPosition),
+    }),
+  ),
   v.maxLength(CLIENTS_MAX),
 );
 const NUMBERS_KEY = 'recordNumbers';
@@ -43,11 +50,12 @@ export function restoreClients(
   directory: string,
 ): { readonly isComplete: boolean; readonly stop: Cancel } {
   const state = new StateStore(platform.disk, directory, FILE_NAME);
-  const stored = (state.read(STATE_KEY, CLIENTS) ?? []).map(({ label, settings }) => ({
-    label,
-    settings: parseClientSettings(settings),
+  const stored = (state.read(STATE_KEY, CLIENTS) ?? []).map((client) => ({
+    ...client,
+    settings: parseClientSettings(client.settings),
   }));
-  for (const { label, settings } of stored) if (settings) processes.addStopped(settings, label);
+  processes.lists.directory = directory;
+  for (const { settings, ...client } of stored) if (settings) processes.addStopped({ ...client, settings });
   const { recordNumbers } = processes;
   recordNumbers.restore(state.read(NUMBERS_KEY, NUMBERS) ?? []);
   for (const [topic, count] of state.read(LETTERS_KEY, LETTERS) ?? [])
@@ -72,12 +80,17 @@ export function restoreClients(
       .all()
       .filter(({ workspace }) => workspace === 'sandbox')
       .slice(-CLIENTS_MAX)
-      .map(({ label, settings }) => ({ label, settings: parseClientSettings(settings) ?? null }));
+      .map(({ label, settings, listCheckpoint }) => ({
+        label,
+        settings: parseClientSettings(settings) ?? null,
+        ...(settings.list && { listPosition: listCheckpoint.decided }),
+      }));
     store(STATE_KEY, clients);
   };
-  const unsubscribe = bus.subscribe(({ type }) => {
+  const unsubscribe = bus.subscribe(({ type, data }) => {
     if (SAVE_TRIGGERS.has(type)) save();
-    else if (type === 'txn.stateChanged') cancelSave ??= platform.clock.schedule(NUMBERS_DELAY_MS, save);
+    else if (type === 'txn.stateChanged' || (type === 'process.counted' && data.listPosition))
+      cancelSave ??= platform.clock.schedule(NUMBERS_DELAY_MS, save);
   });
   return {
     isComplete: state.corruption === null && stored.every(({ settings }) => settings),

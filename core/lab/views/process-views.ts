@@ -42,6 +42,7 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
     settings,
     pendingRecords: process.pendingRecords,
     lastRecord: process.lastRecord,
+    list: describeList(process, state),
     timedOutCall: reported?.timedOutCall,
     transactionVersion: reported?.transactionVersion,
     clientState: held && reported ? { ...held, transaction: reported.state, lastMarker: null } : null,
@@ -55,6 +56,14 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
     availableCommands: listCommands(process, state),
     ...describeCoordinator(process, labState),
   };
+}
+
+function describeList(
+  { settings: { list }, listPosition }: Process,
+  state: ProcessState,
+): ProcessView['list'] {
+  const position = listPosition?.[state === 'running' || state === 'paused' ? 'next' : 'committed'] ?? 0;
+  return list && { position, isAtEnd: position >= list.count };
 }
 
 function describeCoordinator(

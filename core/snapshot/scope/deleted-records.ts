@@ -14,7 +14,7 @@ import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import type { RecordedFrame, SnapshotHistory } from '../archive/write-archive.ts';
 import { tryCodec } from './coordinator-records.ts';
-import { listRecordTopics, NO_TEMPLATE } from './narrow-history.ts';
+import { listRecordTopics, omitContents } from './narrow-history.ts';
 import type { TopicChoice } from './topic-choice.ts';
 
 const NO_CONTENTS = { key: null, value: null };
@@ -91,9 +91,9 @@ function findStartOffsets(
   return new Map([...offsets].filter(([, offset]) => offset > 0));
 }
 
-/** Returns true for settings whose template made records before a deletion, which can have been in an earlier visit. */
+/** Returns true for settings whose pattern or list made records before a deletion, which can have been in an earlier visit. */
 function hasDeletedTemplate({ type, data }: AnyEvent): boolean {
-  return type === 'process.configured' && data.templateTopic?.hasDeletedRecords === true;
+  return type === 'process.configured' && data.recordTopics?.some((each) => each.hasDeletedRecords) === true;
 }
 
 /** Identifies a partition among those of all topics that have had its name. */
@@ -172,11 +172,11 @@ class ContentEraser {
         });
       case 'process.configured': {
         if (this.#topics.has(data.consumer?.topic ?? '')) this.#readers.add(data.process);
-        const topic = data.templateTopic?.name ?? data.topic;
+        const topics = data.recordTopics?.map(({ name }) => name) ?? [data.topic];
         const isDeletedLater = this.#history.deletions.some(
-          (each) => each.topic === topic && each.seq >= seq,
+          (each) => topics.includes(each.topic) && each.seq >= seq,
         );
-        return isDeletedLater || hasDeletedTemplate(event) ? change(NO_TEMPLATE) : event;
+        return isDeletedLater || hasDeletedTemplate(event) ? { ...event, data: omitContents(data) } : event;
       }
       case 'process.output':
         return this.#readers.has(data.process) ? empty() : event;

@@ -1,7 +1,8 @@
 /** Applies the scope of an export to its events and captured requests. */
 import type { Task } from '#core/base/task.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import type { EventType } from '#core/events/events.ts';
+import type { EventPayload, EventType } from '#core/events/events.ts';
+import type { DatedTopic } from '#core/lab-api/views/lab-views.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
@@ -42,8 +43,14 @@ export const FILTERABLE_APIS = new Set([
 /** Kafka's `ConfigResource.Type.GROUP`. */
 const GROUP_RESOURCE_TYPE = 32;
 
-/** The changes that remove a client's template from its settings. */
-export const NO_TEMPLATE = { template: undefined, templateTopic: undefined };
+/** Returns a client's settings without the contents of its pattern, and without the name and fields of its list's file. */
+export function omitContents({ template, list, ...settings }: EventPayload<'process.configured'>) {
+  return {
+    ...settings,
+    list: list && { ...list, name: '', reading: { form: list.reading.form } },
+    recordTopics: list && settings.recordTopics,
+  };
+}
 
 /** Returns the names in an event and the topics of its request. An incremental fetch has its topics only in the response. */
 export function listEventNames(
@@ -110,15 +117,15 @@ function narrowEvent(event: AnyEvent, names: readonly Name[], scope: NameScope):
  * keeps the name for the next one, but not the records.
  */
 function clearSettings({ seq, data: settings }: LabEvent<'process.configured'>, scope: NameScope) {
-  const { topic, consumer, templateTopic, launchTopics } = settings;
+  const { topic, consumer, recordTopics, launchTopics } = settings;
   const clear = (...name: Name) => (scope.allows(name) ? name[1] : '');
-  const keepsTemplate = templateTopic
-    ? scope.at({ atMs: templateTopic.createdAtMs }).isWhole(templateTopic.name)
-    : scope.at({ seq }).isWhole(topic);
+  const isWhole = ({ name, createdAtMs }: DatedTopic) => scope.at({ atMs: createdAtMs }).isWhole(name);
+  const keepsContents = recordTopics?.every(isWhole) ?? scope.at({ seq }).isWhole(topic);
+  const kept = keepsContents ? settings : omitContents(settings);
   return {
-    ...settings,
+    ...kept,
     topic: clear('topic', topic),
-    ...(!keepsTemplate && NO_TEMPLATE),
+    recordTopics: kept.recordTopics?.filter(isWhole),
     launchTopics: launchTopics?.filter(({ name, createdAtMs }) =>
       scope.at({ atMs: createdAtMs }).allows(['topic', name]),
     ),

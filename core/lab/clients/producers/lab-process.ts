@@ -5,11 +5,19 @@ import type { Json } from '#core/events/events.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { RecordName } from '#core/lab-api/record-template.ts';
+import { listNamedTopics } from '#core/lab-api/record-template.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
-import type { LabFailure, ProcessState, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type {
+  LabFailure,
+  ProcessState,
+  ProducerSettings,
+  RecordName,
+  RecordTopic,
+} from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { dateSettings, type FindTopic } from '../date-settings.ts';
+import { Checkpoint } from './checkpoint.ts';
 import {
   type LaunchedProcess,
   LINE_CHARACTERS_MAX,
@@ -50,6 +58,8 @@ export interface LabProcessOptions {
   /** Returns the number of a client's latest frame with this API and error code, or null. */
   readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
   readonly findTopic: FindTopic;
+  /** Returns a list of records, which must have been loaded before the launch. */
+  readonly findList: (id: string) => readonly ListRecord[] | undefined;
   /** Called when the producer is initialised. Returns the record after which it continues. */
   readonly takeOver: (process: LabProcess) => RecordName;
 }
@@ -89,6 +99,8 @@ export class LabProcess implements ProcessListener {
   settings: ProducerSettings;
   /** The state letter that the OS reported at the last pause, such as `T`; null if it reports none. */
   pausedOsState: string | null = null;
+  /** Where a restart continues its list. Its other instances share it. */
+  listCheckpoint = new Checkpoint();
   readonly #options: LabProcessOptions;
   /** The commands that await a response, by command ID. */
   readonly #pending = new Map<
@@ -97,6 +109,10 @@ export class LabProcess implements ProcessListener {
   >();
   #nextCommandId = 1;
   #generatedCount = 0;
+  #listPosition = 0;
+  /** The number of `setList` commands that await their response. Until then, the process reports positions in its former list. */
+  #listChanges = 0;
+  #publishedCheckpoint = 0;
   /** Undefined until it is initialised. */
   #letter: string | undefined;
   #pendingRecords = 0;
@@ -113,8 +129,6 @@ export class LabProcess implements ProcessListener {
   #exit: ProcessExit | null = null;
   #isKillRequested = false;
   #isWaiting = false;
-  /** True if auto mode was started while its topic did not exist. */
-  #awaitsTopic = false;
   #ended: Promise<void> = Promise.resolve();
   #resolveEnded: () => void = () => undefined;
   #onResumed: () => void = () => undefined;
@@ -148,6 +162,10 @@ export class LabProcess implements ProcessListener {
   /** The number of the last record that it generated. */
   get generatedCount(): number {
     return this.#generatedCount;
+  }
+  /** The index of the next record of its list. */
+  get listPosition(): number {
+    return this.#listPosition;
   }
   get osPid(): number | null {
     return this.#launched?.osPid ?? null;
@@ -191,10 +209,12 @@ export class LabProcess implements ProcessListener {
       const record = takeOver(this);
       this.#generatedCount = record.number;
       this.#letter = record.letter;
+      if (this.settings.list) this.#sendList(true);
       if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
       this.command({ kind: 'continueAfter', record }).catch(() => undefined);
       if (this.#state === 'starting') this.#transitionTo('running');
       this.#stateBeforePause = 'running';
+      this.#stopAutoAtEnd();
     });
     // Callers need not await `ready`: a failure also appears in the process output.
     ready.catch(() => undefined);
@@ -207,15 +227,25 @@ export class LabProcess implements ProcessListener {
     this.settings = dateSettings(this.settings, this.#options.findTopic, false);
     this.#publishSettings({ isLaunch: true });
     this.#transitionTo('dead');
+    this.noteCheckpoint();
     this.#print('settings restored; not started');
   }
 
+  /** Publishes the checkpoint of its list if a commit has moved it. */
+  noteCheckpoint(): void {
+    if (this.settings.list && this.listCheckpoint.committed !== this.#publishedCheckpoint)
+      this.#publishCounts();
+  }
+
   #publishCounts(): void {
+    const { committed } = this.listCheckpoint;
+    this.#publishedCheckpoint = committed;
     this.#options.bus.publish('process.counted', {
       process: this.id,
       pendingRecords: this.#pendingRecords,
       lastRecord:
         this.#letter === undefined ? undefined : { letter: this.#letter, number: this.#generatedCount },
+      ...(this.settings.list && { listPosition: { next: this.#listPosition, committed } }),
     });
   }
 
@@ -229,7 +259,6 @@ export class LabProcess implements ProcessListener {
     this.#configNotes = [];
     this.#pendingRecords = 0;
     this.#isKillRequested = false;
-    this.#awaitsTopic = false;
     this.#isWaiting = false;
     this.#ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
@@ -246,36 +275,65 @@ export class LabProcess implements ProcessListener {
     return (await this.#send(command)).result;
   }
 
-  /** Changes auto mode without waiting: a paused or busy process applies the change later, and a dead one at its restart. */
+  /** Changes its records or auto mode without waiting: a paused or busy process applies the change later, and a dead one at its restart. */
   setAuto(changes: Partial<AutoSettings>): void {
     this.settings = { ...this.settings, ...changes };
-    this.#awaitsTopic = 'template' in changes && this.#options.findTopic(this.settings.topic) === undefined;
-    if ('template' in changes) this.#dateTemplate();
+    if ('recordTopics' in changes) this.#dateSettings();
     this.#publishSettings({ isLaunch: false });
     this.command({ kind: 'setAuto', auto: this.settings }).catch(() => undefined);
-    const rate = this.settings.transactionsPerSecond;
-    this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
+    const rate = changes.transactionsPerSecond;
+    if (rate !== undefined) this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
   }
 
-  /** Records that DeleteRecords was applied to a topic, and so possibly to the records of its template. */
+  /** Continues at a checkpoint, with the other records that `changes` sets or else in the same list. Like `setAuto`, it does not wait. */
+  setRecords(checkpoint: Checkpoint, changes?: Partial<AutoSettings>): void {
+    const hadList = this.settings.list !== undefined;
+    this.listCheckpoint = checkpoint;
+    this.settings = { ...this.settings, ...changes };
+    if (hadList || this.settings.list) this.#sendList(changes !== undefined);
+    if (changes) this.setAuto(changes);
+    if (this.settings.list) this.#publishCounts();
+  }
+
+  #sendList(hasChanged: boolean): void {
+    const { list } = this.settings;
+    const records = hasChanged ? ((list && this.#options.findList(list.id)) ?? []) : undefined;
+    this.#listPosition = this.listCheckpoint.committed;
+    if (this.#launched === undefined || this.#state === 'dead') return;
+    this.#listChanges++;
+    // A promise would settle only after the reports that arrive together with the response.
+    const done = () => void this.#listChanges--;
+    const id = this.#nextCommandId++;
+    this.#pending.set(id, { resolve: done, reject: done });
+    this.#launched.send({ kind: 'setList', id, position: this.#listPosition, records } as Json);
+  }
+
+  /** A list never repeats by itself, because a repeat would look like a duplicate. */
+  #stopAutoAtEnd(): void {
+    const { list, transactionsPerSecond } = this.settings;
+    if (list && this.#listPosition >= list.count && transactionsPerSecond > 0)
+      this.setAuto({ transactionsPerSecond: 0 });
+  }
+
+  /** Records that DeleteRecords was applied to a topic, and so possibly to the records of its pattern or list. */
   noteDeletedRecords(topic: string): void {
-    const { templateTopic } = this.settings;
-    if (templateTopic?.name !== topic || templateTopic.hasDeletedRecords) return;
-    this.settings = { ...this.settings, templateTopic: { ...templateTopic, hasDeletedRecords: true } };
+    const isNew = ({ name, hasDeletedRecords }: RecordTopic) => name === topic && !hasDeletedRecords;
+    if (!this.settings.recordTopics?.some(isNew)) return;
+    const recordTopics = this.settings.recordTopics.map((each) =>
+      isNew(each) ? { ...each, hasDeletedRecords: true } : each,
+    );
+    this.settings = { ...this.settings, recordTopics };
     this.#publishSettings({ isLaunch: false });
   }
 
-  /** Gives a template to the topic that auto mode has created for it. Until then, it belongs to the deleted topic of that name. */
+  /** Records that its pattern or list now goes to a topic that has replaced a deleted one. */
   noteCreatedTopic(topic: string): void {
-    if (!this.#awaitsTopic || this.#state !== 'running' || topic !== this.settings.topic) return;
-    this.#awaitsTopic = false;
-    this.#dateTemplate();
+    const { settings } = this;
+    if (this.#state === 'dead' || ![settings.topic, ...listNamedTopics(settings)].includes(topic)) return;
+    const { recordTopics } = dateSettings(settings, this.#options.findTopic, true);
+    if (!settings.recordTopics || recordTopics?.length === settings.recordTopics.length) return;
+    this.settings = { ...settings, recordTopics };
     this.#publishSettings({ isLaunch: false });
-  }
-
-  #dateTemplate(): void {
-    this.settings = { ...this.settings, templateTopic: undefined };
-    this.#dateSettings();
   }
 
   /** Only the clients of the sandbox outlive their topics. */
@@ -431,10 +489,7 @@ export class LabProcess implements ProcessListener {
         return;
       }
       case 'recordCounts':
-        if (report.pending === this.#pendingRecords && report.generated === this.#generatedCount) return;
-        this.#generatedCount = report.generated;
-        this.#pendingRecords = report.pending;
-        this.#publishCounts();
+        this.#count(report);
         return;
       case 'batches':
         for (const { type, data } of report.notices) {
@@ -470,6 +525,22 @@ export class LabProcess implements ProcessListener {
         this.#transitionTo('fenced');
         return;
     }
+  }
+
+  #count({ generated, pending, listPosition }: Extract<ProducerReport, { kind: 'recordCounts' }>): void {
+    const position = this.#listChanges > 0 ? this.#listPosition : listPosition;
+    if (
+      pending === this.#pendingRecords &&
+      generated === this.#generatedCount &&
+      position === this.#listPosition
+    )
+      return;
+    this.#generatedCount = generated;
+    this.#pendingRecords = pending;
+    this.#listPosition = position;
+    if (this.settings.transactionalId === null) this.listCheckpoint.committed = position;
+    this.#publishCounts();
+    this.#stopAutoAtEnd();
   }
 
   onExit(exit: ProcessExit): void {

@@ -7,8 +7,10 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { createProcessId, toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
+import { Checkpoint } from './checkpoint.ts';
 import { LabProcess, type LabProcessOptions } from './lab-process.ts';
 import type { ProcessLauncher } from './launcher.ts';
+import type { RecordLists } from './record-lists.ts';
 import { RecordNumbers } from './record-numbers.ts';
 
 /** Without I, which a sentence such as "I fenced H" turns into a pronoun. */
@@ -26,12 +28,24 @@ export interface ProcessManagerOptions {
   readonly connection: LabProcessOptions['connection'];
   readonly findFrame: LabProcessOptions['findFrame'];
   readonly findTopic: LabProcessOptions['findTopic'];
+  readonly lists: RecordLists;
   /** Called before a process is launched. Throws to prevent the launch. */
   readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
 }
 
 interface StartOptions {
   readonly workspace: Workspace;
+  /** That of the instance whose list it continues. */
+  readonly listCheckpoint?: Checkpoint | undefined;
+}
+
+/** A sandbox client of an earlier visit or of a log snapshot. */
+export interface StoppedClient {
+  readonly settings: ProducerSettings;
+  /** It gets this label unless a later one is in use. */
+  readonly label?: string;
+  /** Where it continues its list. */
+  readonly listPosition?: number | undefined;
 }
 
 /** A launched process whose producer may still be initialising. */
@@ -44,6 +58,7 @@ export interface StartedProcess {
 /** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
 export class ProcessManager {
   readonly recordNumbers = new RecordNumbers();
+  readonly lists: RecordLists;
   /** Stops watching for commits and deletions. */
   readonly close: () => void;
   readonly #options: ProcessManagerOptions;
@@ -58,6 +73,7 @@ export class ProcessManager {
 
   constructor(options: ProcessManagerOptions) {
     this.#options = options;
+    this.lists = options.lists;
     this.close = options.bus.subscribe((event) => {
       this.recordNumbers.handle(event);
       const { type, data } = event;
@@ -65,6 +81,13 @@ export class ProcessManager {
       if (type === 'log.recordsDeleted')
         options.clock.schedule(0, () => {
           for (const process of this.all()) process.noteDeletedRecords(data.topic);
+        });
+      if (
+        (type === 'txn.stateChanged' || type === 'process.belief') &&
+        this.all().some(({ settings }) => settings.list)
+      )
+        options.clock.schedule(0, () => {
+          for (const process of this.all()) process.noteCheckpoint();
         });
       if (type === 'topic.created')
         options.clock.schedule(0, () => {
@@ -102,10 +125,14 @@ export class ProcessManager {
    *
    * @throws {LabError} TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
    */
-  async start(settings: ProducerSettings, { workspace }: StartOptions): Promise<StartedProcess> {
+  async start(
+    settings: ProducerSettings,
+    { workspace, listCheckpoint }: StartOptions,
+  ): Promise<StartedProcess> {
     this.#checkCapacity();
     this.#options.admit(workspace, settings);
     const process = this.#register(settings, workspace);
+    if (listCheckpoint) process.listCheckpoint = listCheckpoint;
     try {
       return await this.#launch(process);
     } catch (error) {
@@ -114,11 +141,34 @@ export class ProcessManager {
     }
   }
 
-  /** Lists a sandbox client without running it, with `label` unless a later one is in use. `restart` runs it. */
-  addStopped(settings: ProducerSettings, label?: string): void {
-    this.#register(settings, 'sandbox', label).announceStopped();
+  /** Lists a sandbox client without running it. `restart` runs it. */
+  addStopped({ settings, label, listPosition }: StoppedClient): void {
+    const process = this.#register(settings, 'sandbox', label);
+    const other = this.listInstances(process).find(
+      (each) => each !== process && each.settings.list?.id === settings.list?.id,
+    );
+    process.listCheckpoint = other?.listCheckpoint ?? new Checkpoint(listPosition);
+    process.announceStopped();
     // A log snapshot or an earlier version's folder has records, but no stored letters.
     this.recordNumbers.reserveLetters(settings.topic, this.#countWriters(settings.topic));
+  }
+
+  /** Returns a producer and its other instances, which have its transactional ID and its topic. */
+  listInstances(process: LabProcess): readonly LabProcess[] {
+    const { transactionalId, topic } = process.settings;
+    if (transactionalId === null) return [process];
+    return this.all().filter(
+      ({ workspace, settings }) =>
+        workspace === process.workspace &&
+        settings.transactionalId === transactionalId &&
+        settings.topic === topic &&
+        !settings.consumer,
+    );
+  }
+
+  /** Removes the lists that no process has. */
+  pruneLists(): void {
+    this.lists.prune(this.all().map(({ settings }) => settings.list?.id));
   }
 
   #countWriters(topic: string): number {
@@ -146,6 +196,7 @@ export class ProcessManager {
       bus,
       findFrame,
       findTopic,
+      findList: (list) => this.lists.find(list),
       takeOver: (holder) => this.recordNumbers.takeOver(holder),
     });
     this.#processes.set(id, process);
@@ -206,7 +257,9 @@ export class ProcessManager {
   }
 
   #unregister(id: string): void {
+    const list = this.#processes.get(id)?.settings.list;
     if (this.#processes.delete(id)) this.#options.bus.publish('process.removed', { process: id });
+    if (list) this.pruneLists();
   }
 
   async #launch(process: LabProcess): Promise<StartedProcess> {

@@ -3,12 +3,13 @@
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import type { MemberStatus, ReceivedRecord } from '#core/events/client-fields.ts';
 import type { EventPayload, Json } from '#core/events/events.ts';
-import type { RecordName } from '#core/lab-api/record-template.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type {
   LabFailure,
   OutputLine,
   ProducerSettings,
+  RecordName,
   RecordTemplate,
 } from '#core/lab-api/views/lab-views.ts';
 import type { BatchNotice } from './batch-reporter.ts';
@@ -18,6 +19,7 @@ import type { ResponseEvent } from './response-reporter.ts';
 
 /** A record to send. If `partition` is null, the partitioner chooses one. */
 export type PlannedRecord = {
+  readonly topic?: string | undefined;
   readonly partition: number | null;
   readonly key: string | null;
   /** Null for a tombstone. */
@@ -25,10 +27,13 @@ export type PlannedRecord = {
   readonly headers?: RecordTemplate['headers'];
 };
 
-/** The settings of auto mode, which can change while the producer runs. */
+/** A generated record, or one of a list. */
+export type OutgoingRecord = PlannedRecord | ListRecord;
+
+/** The settings of a producer's records and of auto mode, which can change while it runs. */
 export type AutoSettings = Pick<
   ProducerSettings,
-  'transactionsPerSecond' | 'recordsPerTransaction' | 'template'
+  'transactionsPerSecond' | 'recordsPerTransaction' | 'autoRate' | 'template' | 'list' | 'recordTopics'
 >;
 
 /** The cluster that a process connects to. `security` contains secrets, so it travels only in the `start` command. */
@@ -76,6 +81,15 @@ export type ProducerCommand =
       readonly id: number;
       readonly count: number;
       readonly template: RecordTemplate | undefined;
+    }
+  /** Like `sendAsync`, with the next records of its list, or a tombstone for the last one. */
+  | { readonly kind: 'sendFromList'; readonly id: number; readonly isTombstone: boolean }
+  /** Sets the index of the next record of its list. Without `records`, it keeps the list. */
+  | {
+      readonly kind: 'setList';
+      readonly id: number;
+      readonly position: number;
+      readonly records?: readonly ListRecord[] | undefined;
     }
   | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }
   /** Writes the records of one more auto-mode transaction, leaves it open and stops auto mode. */
@@ -127,7 +141,12 @@ export type ProducerReport =
       readonly result: Json;
     }
   | ({ readonly kind: 'producerState' } & Omit<EventPayload<'process.belief'>, 'process'>)
-  | { readonly kind: 'recordCounts'; readonly generated: number; readonly pending: number }
+  | {
+      readonly kind: 'recordCounts';
+      readonly generated: number;
+      readonly listPosition: number;
+      readonly pending: number;
+    }
   /** Accumulator events, in order. */
   | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }
   | { readonly kind: 'response'; readonly event: ResponseEvent }

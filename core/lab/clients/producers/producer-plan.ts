@@ -1,6 +1,8 @@
-import { fillPlaceholders, type RecordName } from '#core/lab-api/record-template.ts';
-import type { RecordTemplate } from '#core/lab-api/views/lab-views.ts';
-import type { PlannedRecord, ProducerCommand } from './producer-messages.ts';
+import type { ProducerRecord } from '#core/client/producer/producer.ts';
+import { fillPlaceholders } from '#core/lab-api/record-template.ts';
+import type { RecordData } from '#core/lab-api/records/record-list.ts';
+import type { RecordName, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
+import type { OutgoingRecord, PlannedRecord, ProducerCommand } from './producer-messages.ts';
 
 const ORDER_AMOUNTS_EUR = [40, 9, 5, 88, 3, 64, 17, 2, 31, 12, 7, 52] as const;
 
@@ -14,14 +16,35 @@ export function createSampleOrder(orderNumber: number): PlannedRecord {
 }
 
 /** Creates a record from a template, replacing every `{x}` and `{n}`. */
-export function expandTemplate({ key, value, headers }: RecordTemplate, name: RecordName): PlannedRecord {
+export function expandTemplate(
+  { key, value, headers, topic, partition }: RecordTemplate,
+  name: RecordName,
+): PlannedRecord {
   const expand = (text: string): string => fillPlaceholders(text, name);
   return {
-    partition: null,
+    topic,
+    partition: partition ?? null,
     key: key === null ? null : expand(key),
     value: value === null ? null : expand(value),
     headers: headers.map((header) => ({ key: expand(header.key), value: expand(header.value) })),
   };
+}
+
+/** Converts a record to the form that a producer sends. `topic` is the default. */
+export function toProducerRecord(record: OutgoingRecord, topic: string): ProducerRecord {
+  return {
+    topic: record.topic ?? topic,
+    partition: record.partition ?? undefined,
+    key: decodeData(record.key),
+    value: decodeData(record.value),
+    headers: record.headers?.map(({ key, value }) => ({ key, value: decodeData(value) })),
+  };
+}
+
+/** Returns the bytes of a key or value. */
+export function decodeData(data: RecordData): Buffer | null {
+  if (data === null) return null;
+  return typeof data === 'string' ? Buffer.from(data) : Buffer.from(data.base64, 'base64');
 }
 
 /**

@@ -10,6 +10,7 @@ import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RecordMetadata } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import type { ResponseNotice } from '#core/protocol/client-connection.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
@@ -26,12 +27,13 @@ import type {
   AcknowledgedRecord,
   AutoSettings,
   ClockCommand,
+  OutgoingRecord,
   OutputDetails,
   PlannedRecord,
   ProducerCommand,
   ProducerReport,
 } from './producer-messages.ts';
-import { buildProducerConfig, createSampleOrder, expandTemplate } from './producer-plan.ts';
+import { buildProducerConfig, createSampleOrder, expandTemplate, toProducerRecord } from './producer-plan.ts';
 import { ResponseReporter } from './response-reporter.ts';
 import { SuspendableClock } from './suspendable-clock.ts';
 
@@ -81,6 +83,8 @@ export class ProducerWorker {
   #sentInTransaction = 0;
   #generatedCount = 0;
   #letter = '';
+  #list: readonly ListRecord[] = [];
+  #listPosition = 0;
   #pendingRecords = 0;
   #isCountReportDue = false;
   #auto: AutoSettings = { transactionsPerSecond: 0, recordsPerTransaction: 1 };
@@ -197,8 +201,15 @@ export class ProducerWorker {
       case 'send':
         return this.#send(command.records ?? this.#generateRecords(command.count), acknowledged);
       case 'sendAsync':
-        await this.#sendAsync(command.count, command.template);
-        return this.#print(`send(): ${pluralize(command.count, 'record')}`);
+        return this.#sendAndPrint(() => this.#generateRecords(command.count, command.template));
+      case 'sendFromList':
+        return this.#sendAndPrint(() =>
+          command.isTombstone ? this.#createTombstone() : this.#takeFromList(),
+        );
+      case 'setList':
+        this.#list = command.records ?? this.#list;
+        this.#listPosition = command.position;
+        return;
       case 'setAuto':
         return this.#setAuto(command.auto);
       case 'haltInTransaction':
@@ -308,7 +319,7 @@ export class ProducerWorker {
     this.#print(`txn ${this.#transactionNumber} begin (local, no request)`);
   }
 
-  async #send(records: readonly PlannedRecord[], acknowledged: AcknowledgedRecord[]): Promise<void> {
+  async #send(records: readonly OutgoingRecord[], acknowledged: AcknowledgedRecord[]): Promise<void> {
     const producer = this.#requireProducer();
     const topic = this.#settings?.topic ?? '';
     if (this.#transactionNumber > 0 && this.#sentInTransaction > 0) {
@@ -317,9 +328,7 @@ export class ProducerWorker {
     this.#sentInTransaction += records.length;
     // Give all records the same timestamp, so that record sizes and batch boundaries do not depend on the machine's speed.
     const timestamp = this.#context.clock.nowMs();
-    const sends = records.map((record) =>
-      producer.send({ ...record, topic, timestamp, partition: record.partition ?? undefined }),
-    );
+    const sends = records.map((record) => producer.send({ ...toProducerRecord(record, topic), timestamp }));
     this.#addPendingRecords(sends.length);
     const outcomes = await Promise.allSettled(
       sends.map((send) => send.finally(() => this.#addPendingRecords(-1))),
@@ -336,11 +345,17 @@ export class ProducerWorker {
     if (rejected !== undefined) throw rejected.reason;
   }
 
-  /** Begins a transaction if none is open, and does not wait for the ACKs. */
-  async #sendAsync(count: number, template: RecordTemplate | undefined): Promise<void> {
+  /** Begins a transaction if none is open, and does not wait for the ACKs. Returns the number of records. */
+  async #sendAsync(take: () => readonly OutgoingRecord[]): Promise<number> {
     if (this.#settings?.transactionalId !== null && this.#producer?.transactionState === 'READY')
       await this.#begin();
-    void this.#attempt(() => this.#send(this.#generateRecords(count, template), []));
+    const records = take();
+    void this.#attempt(() => this.#send(records, []));
+    return records.length;
+  }
+
+  async #sendAndPrint(take: () => readonly OutgoingRecord[]): Promise<void> {
+    this.#print(`send(): ${pluralize(await this.#sendAsync(take), 'record')}`);
   }
 
   /** Reports the counts in a microtask, so that a completed batch causes one report instead of one per record. */
@@ -353,6 +368,7 @@ export class ProducerWorker {
       this.#context.report({
         kind: 'recordCounts',
         generated: this.#generatedCount,
+        listPosition: this.#listPosition,
         pending: this.#pendingRecords,
       });
     });
@@ -435,6 +451,21 @@ export class ProducerWorker {
     });
   }
 
+  #takeFromList(): readonly OutgoingRecord[] {
+    const records = this.#list.slice(
+      this.#listPosition,
+      this.#listPosition + this.#auto.recordsPerTransaction,
+    );
+    this.#listPosition += records.length;
+    return records;
+  }
+
+  /** Before the first record of the list is sent, the tombstone has its key. */
+  #createTombstone(): readonly OutgoingRecord[] {
+    const last = this.#list[Math.max(0, this.#listPosition - 1)];
+    return last ? [{ ...last, value: null, headers: [] }] : [];
+  }
+
   #setAuto(auto: AutoSettings): void {
     this.#stopAuto();
     this.#auto = auto;
@@ -442,6 +473,7 @@ export class ProducerWorker {
     this.#stopAuto = repeat(this.#producerClock, 1000 / auto.transactionsPerSecond, () => {
       // Skip the tick while busy, so that transactions do not queue up when the broker is slower than the rate.
       if (this.#queuedCommandCount > 0 || this.#pendingRecords >= PENDING_RECORDS_MAX) return;
+      if (auto.list && this.#listPosition >= this.#list.length) return;
       this.#enqueue(() => this.#runAutoTransaction());
     });
   }
@@ -449,7 +481,10 @@ export class ProducerWorker {
   async #sendAutoRecords(): Promise<void> {
     const timedOutCall = this.#producer?.timedOutCall;
     if (timedOutCall) await this.#endTransaction(timedOutCall);
-    return this.#sendAsync(this.#auto.recordsPerTransaction, this.#auto.template);
+    const { list, recordsPerTransaction, template } = this.#auto;
+    await this.#sendAsync(() =>
+      list ? this.#takeFromList() : this.#generateRecords(recordsPerTransaction, template),
+    );
   }
 
   /**

@@ -1,6 +1,7 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { RecordName } from '#core/lab-api/record-template.ts';
+import type { RecordName } from '#core/lab-api/views/lab-views.ts';
+import { Checkpoint } from './checkpoint.ts';
 import type { LabProcess } from './lab-process.ts';
 
 /** The number of transactional IDs, and of topics, whose record numbers are kept. */
@@ -17,9 +18,7 @@ type Series = { readonly topic: string; readonly letter: string };
 
 interface Progress {
   series?: Series | undefined;
-  committed: number;
-  /** The number in a prepared commit, which is lost if its coordinator fails before replicating it. */
-  prepared?: number | undefined;
+  readonly numbers: Checkpoint;
   /** The newest instance, which alone can commit. */
   holder?: LabProcess;
   isCommitting?: boolean;
@@ -38,12 +37,13 @@ export class RecordNumbers {
 
   /** Returns each transactional ID with its last committed number and its series. */
   list(): [string, number, Series | undefined][] {
-    return [...this.#byId].map(([id, { committed, prepared = committed, series }]) => [id, prepared, series]);
+    return [...this.#byId].map(([id, { numbers, series }]) => [id, numbers.decided, series]);
   }
 
   /** Restores the result of `list` from an earlier launch. An ID without a series gets a new letter. */
   restore(numbers: readonly (readonly [string, number, Series | undefined])[]): void {
-    for (const [id, committed, series] of numbers) this.#byId.set(id, { committed, series });
+    for (const [id, committed, series] of numbers)
+      this.#byId.set(id, { numbers: new Checkpoint(committed), series });
   }
 
   /** Returns each topic with the number of letters that it has used. */
@@ -72,11 +72,11 @@ export class RecordNumbers {
     const earlier = id === null ? this.#byProcess.get(holder) : progress?.series;
     const series = earlier?.topic === topic ? earlier : this.#startSeries(topic);
     // Numbering restarts with a new letter. If the first record were y-4, records y-1 to y-3 would seem lost.
-    const number = progress?.committed ?? (series === earlier ? holder.generatedCount : 0);
+    const number = progress?.numbers.committed ?? (series === earlier ? holder.generatedCount : 0);
     if (id === null) this.#byProcess.set(holder, series);
     else {
       this.#byProcess.delete(holder);
-      this.#byId.set(id, { committed: number, holder, series });
+      this.#byId.set(id, { numbers: new Checkpoint(number), holder, series });
     }
     return { letter: series.letter, number };
   }
@@ -99,17 +99,20 @@ export class RecordNumbers {
     if (type === 'txn.stateChanged') {
       const progress = this.#byId.get(data.transactionalId);
       if (progress === undefined) return;
-      const { committed, prepared, holder } = progress;
-      if (data.to === 'CompleteCommit') progress.committed = prepared ?? committed;
-      const decided = data.cause === 'endTxn' ? holder?.generatedCount : prepared;
-      progress.prepared = data.to === 'PrepareCommit' ? decided : undefined;
+      const { numbers, holder } = progress;
+      numbers.follow(data, holder?.generatedCount);
+      if (holder?.settings.transactionalId === data.transactionalId)
+        holder.listCheckpoint.follow(data, holder.listPosition);
       if (data.to === 'Dead') this.#byId.delete(data.transactionalId);
     } else if (type === 'process.belief') {
       // On a remote cluster, the producer's report is the only evidence of a commit.
       for (const [id, progress] of this.#byId) {
         const { holder, isCommitting } = progress;
         if (holder?.id !== data.process || holder.settings.transactionalId !== id) continue;
-        if (isCommitting && data.state === 'READY') progress.committed = holder.generatedCount;
+        if (isCommitting && data.state === 'READY') {
+          progress.numbers.committed = holder.generatedCount;
+          holder.listCheckpoint.committed = holder.listPosition;
+        }
         progress.isCommitting = data.state === 'COMMITTING_TRANSACTION';
       }
     }

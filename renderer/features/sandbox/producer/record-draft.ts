@@ -1,11 +1,15 @@
 import { formatRecordName } from '#core/format/record-content.ts';
-import { fillPlaceholders, type RecordName } from '#core/lab-api/record-template.ts';
-import type { ProcessView, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
+import { DEFAULT_TEMPLATE, fillPlaceholders } from '#core/lab-api/record-template.ts';
+import type {
+  ProcessView,
+  ProducerSettings,
+  RecordName,
+  RecordTemplate,
+} from '#core/lab-api/views/lab-views.ts';
 import { parseInteger, parsePairs } from '../parse-fields.ts';
 
 const RECORD_COUNT_MAX = 1000;
 const SENDS_PER_SECOND = { min: 0.1, max: 100 };
-const DEFAULT_TEMPLATE: RecordTemplate = { key: '{x}-{n}', value: 'item-{n}', headers: [] };
 
 /** The fields of the record composer, as typed. */
 export interface RecordDraft {

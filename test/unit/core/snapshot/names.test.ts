@@ -51,11 +51,11 @@ it('filters every string of an event that can name a topic, group, transactional
   expect(listUnfiltered(paths)).toEqual(
     toSorted(
       // Record contents and free text, which their field types filter.
-      'key keys message reason stack text value',
+      'key keyField keySeparator keys list.name message reason stack text value',
       // These are omitted with the topic, group or client beside them.
       'id instanceId memberId process.configured.name process.started.name state.name topicId',
       // `clearSettings` handles these.
-      'launchTopics.name templateTopic.name',
+      'launchTopics.name recordTopics.name',
       // These name nothing of the user's.
       'api assignor cause commitApi compressionType doing error exception experiment from letter opened release',
       'remoteAddress scenario signal software state to what',

@@ -203,7 +203,7 @@ test('omits a card that version 0.9.0 stored for a deleted topic', async () => {
   await driver.sim.settle(driver.sim.lab.stop());
   const path = join(driver.sim.lab.directory, 'fencepost-clients.json');
   const omitOrigins = (key: string, value: unknown) =>
-    /^(launchTopics|templateTopic)$/.test(key) ? undefined : value;
+    /^(launchTopics|recordTopics)$/.test(key) ? undefined : value;
   writeFileSync(path, JSON.stringify(JSON.parse(readFileSync(path, 'utf8'), omitOrigins)));
   await driver.relaunch();
   await expectMarks(driver, []);

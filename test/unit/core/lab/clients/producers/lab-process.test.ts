@@ -18,6 +18,7 @@ async function launch(pauseMethod: 'signal' | 'pipe') {
     clock,
     bus,
     findTopic: () => undefined,
+    findList: () => undefined,
     findFrame: () => null,
     takeOver: () => ({ letter: 'x', number: 0 }),
   });

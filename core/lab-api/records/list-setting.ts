@@ -1,0 +1,36 @@
+/** A producer's list as one of its settings, and the file in which its records are uploaded, stored and exported. */
+import * as v from 'valibot';
+import { integerBetween, topic } from '../common-schemas.ts';
+import { LIST_BYTES_MAX, LIST_RECORDS_MAX, type ListRecord, listReading } from './record-list.ts';
+
+/** The number of topics that the records of a list may name. The lab creates each of them. */
+export const LIST_TOPICS_MAX = 10;
+/** JSON writes a control character as six bytes, and adds the names of the fields. */
+export const LIST_FILE_BYTES_MAX = 7 * LIST_BYTES_MAX;
+/** The ID is random, because a checksum would reveal the records that an export leaves out. */
+export const LIST_ID = /^[0-9a-f]{16}$/;
+
+/** The number of a list's records that come before the next one. */
+export const listPosition = integerBetween(0, LIST_RECORDS_MAX);
+
+/** Where a list came from. `name` is that of its file, or empty. */
+export const listOrigin = { name: v.pipe(v.string(), v.maxLength(1000)), reading: listReading };
+
+export const listSetting = v.object({
+  id: v.pipe(v.string(), v.regex(LIST_ID)),
+  count: integerBetween(1, LIST_RECORDS_MAX),
+  /** The topics that its records name. */
+  topics: v.pipe(v.array(topic), v.maxLength(LIST_TOPICS_MAX), v.readonly()),
+  ...listOrigin,
+});
+export type ListSetting = v.InferOutput<typeof listSetting>;
+
+/** Returns one line of a list's file. Null stands for a record that an export left out. */
+export function formatListLine(record: ListRecord | null): string {
+  return `${JSON.stringify(record)}\n`;
+}
+
+/** Returns the distinct topics that records name. */
+export function listRecordTopics(records: readonly Pick<ListRecord, 'topic'>[]): string[] {
+  return [...new Set(records.flatMap((record) => record.topic ?? []))];
+}

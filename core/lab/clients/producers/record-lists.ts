@@ -1,0 +1,98 @@
+import { ignoreDiskError } from '#core/base/disk-error.ts';
+import type { Platform } from '#core/base/platform.ts';
+import { Task } from '#core/base/task.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { formatListLine, type ListSetting } from '#core/lab-api/records/list-setting.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
+import { recordMessage } from '#core/lab-api/records/record-messages.ts';
+import { readListFile } from '#core/snapshot/archive/list-file.ts';
+
+const LIST_FILE = /^fencepost-records-(\w+)\.ndjson$/;
+const RECORDS_PER_WRITE = 250;
+
+/**
+ * The lists of a lab's producers, by ID. A list never changes, and the instances of a producer share it. If the lab keeps its clients, each
+ * list is also a file beside them. Nothing refers to a file until it is complete and durable, so a crash can leave only an unused one.
+ */
+export class RecordLists {
+  /** Where the lists are stored. Without it, they are only in memory. */
+  directory: string | undefined;
+  readonly #platform: Platform;
+  readonly #loaded = new Map<string, readonly ListRecord[]>();
+  readonly #writing = new Set<string>();
+
+  constructor(platform: Platform) {
+    this.#platform = platform;
+  }
+
+  /** Returns a list that has been added or loaded. */
+  find(id: string): readonly ListRecord[] | undefined {
+    return this.#loaded.get(id);
+  }
+
+  /** Returns a list, which is read at its first use. @throws {LabError} If its file is missing or damaged. */
+  async load({ id, count }: Pick<ListSetting, 'id' | 'count'>): Promise<readonly ListRecord[]> {
+    const { disk, clock } = this.#platform;
+    const loaded = this.find(id);
+    if (loaded) return loaded;
+    const stored = this.directory ? await readListFile(disk, this.#toPath(id), new Task({ clock })) : [];
+    const records = stored.filter((record) => record !== null);
+    if (records.length !== count) throw labError('BAD_INPUT', recordMessage('records.corrupt'));
+    this.#loaded.set(id, records);
+    return records;
+  }
+
+  /** Adds a list to a lab that does not store them. */
+  keep(id: string, records: readonly ListRecord[]): void {
+    this.#loaded.set(id, records);
+  }
+
+  /** Stores a list, and passes its ID to `use`, which must give it to a producer before it returns. @throws The disk's error. */
+  async add(records: readonly ListRecord[], use: (id: string) => void): Promise<void> {
+    const id = this.#platform.random.nextBytes(8).toString('hex');
+    this.#writing.add(id);
+    try {
+      if (this.directory) await this.#write(id, records);
+    } catch (error) {
+      this.#remove(id);
+      throw error;
+    } finally {
+      this.#writing.delete(id);
+    }
+    this.keep(id, records);
+    use(id);
+  }
+
+  /** Removes every list that is not in use. */
+  prune(usedIds: readonly (string | undefined)[]): void {
+    const { directory } = this;
+    const files = (directory && ignoreDiskError(() => this.#platform.disk.list(directory))) || [];
+    for (const id of [
+      ...this.#loaded.keys(),
+      ...files.flatMap(({ name }) => LIST_FILE.exec(name)?.[1] ?? []),
+    ])
+      if (!usedIds.includes(id) && !this.#writing.has(id)) this.#remove(id);
+  }
+
+  async #write(id: string, records: readonly ListRecord[]): Promise<void> {
+    const file = this.#platform.disk.open(this.#toPath(id), 'write');
+    try {
+      for (let from = 0; from < records.length; from += RECORDS_PER_WRITE) {
+        const lines = records.slice(from, from + RECORDS_PER_WRITE).map(formatListLine);
+        await file.writeAsync(file.size(), Buffer.from(lines.join('')));
+      }
+      await file.sync();
+    } finally {
+      file.close();
+    }
+  }
+
+  #remove(id: string): void {
+    this.#loaded.delete(id);
+    if (this.directory) ignoreDiskError(() => this.#platform.disk.remove(this.#toPath(id)));
+  }
+
+  #toPath(id: string): string {
+    return `${this.directory}/fencepost-records-${id}.ndjson`;
+  }
+}

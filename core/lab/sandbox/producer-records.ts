@@ -1,0 +1,168 @@
+/** Sets and checks what a producer of the sandbox sends: a pattern or a list. */
+import { preview } from '#core/base/preview.ts';
+import { Task } from '#core/base/task.ts';
+import { formatRecordName } from '#core/format/record-content.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { LIST_TOPICS_MAX, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
+import { countRecordBytes, type ListRecord } from '#core/lab-api/records/record-list.ts';
+import { recordMessage } from '#core/lab-api/records/record-messages.ts';
+import type { ProcessView, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
+import { readListFile } from '#core/snapshot/archive/list-file.ts';
+import { Checkpoint } from '../clients/producers/checkpoint.ts';
+import type { LabProcess } from '../clients/producers/lab-process.ts';
+import type { AutoSettings } from '../clients/producers/producer-messages.ts';
+import { decodeData } from '../clients/producers/producer-plan.ts';
+import type { FileTransfers } from '../export/file-transfers.ts';
+import type { Lab } from '../lab.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import { checkSandboxTopic, DEFAULT_PARTITIONS, ensureTopic } from './sandbox-topics.ts';
+
+/** Keeps a page of large records within the limit of a message to the window. */
+const PAGE_BYTES = 256 * 1024;
+
+type Destination = Pick<ListRecord, 'topic' | 'partition'>;
+type UploadedList = Extract<InputOf<'producers.setRecords'>['records'], { upload: string }>;
+
+/** Returns a producer's list, or undefined if it has a pattern. @throws {LabError} If the list's file is missing or damaged. */
+export async function readProducerList(
+  { processes }: LabContext,
+  { list }: ProducerSettings,
+): Promise<readonly ListRecord[] | undefined> {
+  return list && processes.lists.load(list);
+}
+
+/** Implements `producers.readList`. */
+export async function readListPage(
+  lab: Lab,
+  { process, from, count }: InputOf<'producers.readList'>,
+): Promise<readonly ListRecord[]> {
+  const records = (await readProducerList(lab, lab.processes.get(process).settings)) ?? [];
+  let bytes = 0;
+  return records.slice(from, from + count).filter((record, index) => {
+    bytes += countRecordBytes(record);
+    return index === 0 || bytes <= PAGE_BYTES;
+  });
+}
+
+/** Adds the label of the next record to the view of a producer whose list is loaded. */
+export function labelNextRecord({ processes }: LabContext, view: ProcessView): ProcessView {
+  const { list, settings } = view;
+  const next = list && settings.list && processes.lists.find(settings.list.id)?.[list.position];
+  if (!next) return view;
+  const parts = { key: preview(decodeData(next.key)), value: preview(decodeData(next.value)) };
+  return { ...view, list: { ...list, nextLabel: formatRecordName(parts) } };
+}
+
+/** Gives a pattern to a producer and its other instances. Throws the errors of `prepareTopics`. */
+export async function setPattern(lab: Lab, process: LabProcess, template: RecordTemplate): Promise<void> {
+  await prepareTopics(lab, process.settings, [template]);
+  // The same pattern stays with the topics that have its records.
+  const recordTopics =
+    JSON.stringify(template) === JSON.stringify(process.settings.template)
+      ? process.settings.recordTopics
+      : undefined;
+  assign(lab, process, 0, { template, list: undefined, recordTopics });
+}
+
+/** Gives an uploaded list to a producer and its other instances. @throws {LabError} BAD_INPUT, or the errors of `prepareTopics`. */
+export async function setList(
+  lab: Lab,
+  process: LabProcess,
+  { upload, position = 0, ...origin }: UploadedList,
+  transfers: FileTransfers,
+): Promise<void> {
+  const { path } = transfers.getCompletedUpload(upload);
+  const read = await readListFile(lab.platform.disk, path, new Task({ clock: lab.clock })).finally(() =>
+    transfers.drop(upload),
+  );
+  const records = read.filter((record) => record !== null);
+  if (records.length === 0) throw labError('BAD_INPUT', recordMessage('records.none'));
+  await prepareTopics(lab, process.settings, records);
+  await lab.processes.lists.add(records, (id) =>
+    assign(lab, process, Math.min(position, records.length), {
+      template: undefined,
+      list: { id, count: records.length, topics: listRecordTopics(records), ...origin },
+      // An edited list still has the records that were sent.
+      recordTopics: position > 0 ? process.settings.recordTopics : undefined,
+    }),
+  );
+}
+
+/** Makes a producer and its other instances start their list again. */
+export function rewindList({ processes }: Lab, process: LabProcess): void {
+  const checkpoint = new Checkpoint();
+  for (const each of processes.listInstances(process))
+    if (each.settings.list?.id === process.settings.list?.id) each.setRecords(checkpoint);
+}
+
+function assign(
+  { processes }: Lab,
+  process: LabProcess,
+  position: number,
+  changes: Partial<AutoSettings>,
+): void {
+  const checkpoint = new Checkpoint(position);
+  for (const each of processes.listInstances(process)) each.setRecords(checkpoint, changes);
+  processes.pruneLists();
+}
+
+/** Loads a producer's list before its launch, and creates the topics that its records name. Throws the errors of `prepareTopics`. */
+export async function prepareRecords(lab: Lab, settings: ProducerSettings): Promise<void> {
+  const records: readonly Destination[] = (await readProducerList(lab, settings)) ?? [
+    settings.template ?? {},
+  ];
+  if (records.some(({ topic, partition }) => (topic ?? partition) !== undefined))
+    await prepareTopics(lab, settings, records);
+}
+
+/**
+ * Checks that a producer can send its next records.
+ * @throws {LabError} COMMAND_UNAVAILABLE at the end of its list, or BAD_INPUT if a partition does not exist.
+ */
+export function checkNextRecords(
+  lab: Lab,
+  { settings, state, label, listPosition, listCheckpoint }: LabProcess,
+): void {
+  const { list, template = {} } = settings;
+  if (list && (state === 'dead' ? listCheckpoint.committed : listPosition) >= list.count)
+    throw labError('COMMAND_UNAVAILABLE', recordMessage('records.atEnd', { process: label }));
+  checkPartitions(lab, settings, (list && lab.processes.lists.find(list.id)) ?? [template]);
+}
+
+/**
+ * Creates the missing topics of records, unless any record cannot be sent. The user's consent to write to a foreign topic covers only the
+ * producer's own.
+ * @throws {LabError} BAD_INPUT for too many topics or a partition that does not exist, or the errors of `checkSandboxTopic`.
+ */
+async function prepareTopics(
+  lab: Lab,
+  settings: ProducerSettings,
+  records: readonly Destination[],
+): Promise<void> {
+  const named = listRecordTopics(records);
+  if (named.length > LIST_TOPICS_MAX)
+    throw labError(
+      'BAD_INPUT',
+      recordMessage('records.tooManyTopics', { count: named.length, max: LIST_TOPICS_MAX }),
+    );
+  for (const topic of named) if (topic !== settings.topic) await checkSandboxTopic(lab, topic);
+  checkPartitions(lab, settings, records);
+  for (const topic of [settings.topic, ...named]) await ensureTopic(lab, topic);
+}
+
+/** The producer would otherwise wait for such a partition until `max.block.ms` has passed. */
+function checkPartitions(
+  { cluster }: Lab,
+  settings: ProducerSettings,
+  records: readonly Destination[],
+): void {
+  const needed = new Map<string, number>();
+  for (const { topic = settings.topic, partition = 0 } of records)
+    needed.set(topic, Math.max(partition, needed.get(topic) ?? 0));
+  for (const [topic, partition] of needed) {
+    const last = (cluster.metadata.topic(topic)?.partitionCount ?? DEFAULT_PARTITIONS) - 1;
+    if (partition > Math.max(0, last))
+      throw labError('BAD_INPUT', recordMessage('records.noPartition', { topic, partition, last }));
+  }
+}
