@@ -29,6 +29,7 @@ import {
   CommandError,
   EXIT_FAILED,
   EXIT_OK,
+  parsePair,
   parsePortOption,
   printError,
   printLine,
@@ -172,10 +173,8 @@ function toBrokerOptions(platform: Platform, args: BrokerArguments): BrokerClust
 function parseSettings(pairs: readonly string[]): { [key: string]: string } {
   const settings = new Map<string, string>();
   for (const pair of pairs) {
-    const equalsIndex = pair.indexOf('=');
-    if (equalsIndex <= 0) throw new UsageError(`--set ${pair}: expected key=value`);
-    const key = pair.slice(0, equalsIndex);
-    settings.set(key, pair.slice(equalsIndex + 1));
+    const [key, value] = parsePair('--set', pair);
+    settings.set(key, value);
     // Kafka ignores unknown keys. Ignore them too, but warn the user.
     if (!Object.hasOwn(BROKER_CONFIG, key) && !LISTENER_KEYS.some((known) => known === key)) {
       printError('broker', `--set ${key} has no effect: this broker has no such setting`);

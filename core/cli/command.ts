@@ -64,6 +64,19 @@ export function parsePortOption(option: string, text: string): number {
   throw new UsageError(`${option} ${text}: a port is a number from 0 (any free one) to 65535`);
 }
 
+/** Parses the value of a numeric option. @throws {UsageError} If it is not a whole number in the range. */
+export function parseInteger(option: string, text: string, min: number, max: number): number {
+  if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+  throw new UsageError(`${option} ${text}: expected a whole number from ${min} to ${max}`);
+}
+
+/** Splits the value of an option such as `--set`. @throws {UsageError} If it has no key. */
+export function parsePair(option: string, pair: string): readonly [key: string, value: string] {
+  const equalsIndex = pair.indexOf('=');
+  if (equalsIndex <= 0) throw new UsageError(`${option} ${pair}: expected key=value`);
+  return [pair.slice(0, equalsIndex), pair.slice(equalsIndex + 1)];
+}
+
 /**
  * Runs `action` and aborts its signal on SIGINT or SIGTERM, so that it can remove partial output before the process exits.
  * @throws {TaskCancelledError} If interrupted.

@@ -11,6 +11,8 @@ const EXAMPLES = [
   `fencepost verify --input orders:3 --read 'sqlite3 {tmp}/db "select id from invoices"' -- python billing.py {tmp}/db`,
   "fencepost verify --send 'curl -sf -d {id} localhost:{port}/orders' --output orders -- java -jar shop.jar --server.port={port}",
   'fencepost verify --replay failure-1.fence -- node billing.js',
+  'fencepost compare --records orders.jsonl --vary compression.type=none,lz4,zstd',
+  'fencepost compare --records orders.csv --key-field id --partitions 3 --rate 200 --vary linger.ms=0,100',
   'fencepost inspect ./kafka-logs/orders-0',
   'fencepost dump ./kafka-logs/orders-0/00000000000000000000.log',
   'fencepost doctor --data ./kafka-logs',

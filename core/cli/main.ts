@@ -12,10 +12,12 @@ import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { CLIENT_PROFILES } from '#core/config/client/client-profile.ts';
 import { addLabOptions, createProfileOption, readLabArguments } from '#core/host/lab-options.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
+import { LIST_FORMS } from '#core/lab-api/records/record-list.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { BrokerArguments } from './broker-command.ts';
 import { CommandError, EXIT_FAILED, EXIT_OK, EXIT_USAGE, printError, writeStderr } from './command.ts';
+import type { CompareArguments } from './compare-command.ts';
 import type { DemoArguments } from './demo-command.ts';
 import type { DoctorArguments } from './doctor-command.ts';
 import type { ConfigDoctorArguments } from './doctor-config-command.ts';
@@ -63,6 +65,7 @@ function createProgram(): Command {
   addLab(fencepost);
   addDemo(fencepost);
   addVerify(fencepost, flushAndExit);
+  addCompare(fencepost);
   addInspect(fencepost);
   addDump(fencepost);
   addDoctor(fencepost);
@@ -137,6 +140,30 @@ function addDemo(fencepost: Command): void {
     .action(async (options: DemoArguments) => {
       const { runDemo } = await import('./demo-command.ts');
       flushAndExit(await runDemo(options));
+    });
+}
+
+function addCompare(fencepost: Command): void {
+  fencepost
+    .command('compare')
+    .description('Send your records with several values of one producer setting, and compare size and speed')
+    .requiredOption('--records <file>', 'JSON Lines, a JSON array, a .csv or .tsv table, or lines of text')
+    .addOption(
+      new Option('--vary <key=a,b,...>', 'the producer setting and its values; "default" leaves it unset')
+        .argParser((value, previous: readonly string[] = []) => collectValues(value, previous))
+        .makeOptionMandatory(),
+    )
+    .option('--set <key=value>', 'set another producer setting; can be repeated', collectValues, [])
+    .option('--partitions <count>', 'number of partitions', '1')
+    .option('--rate <count>', 'records per second, for at most two seconds (default: as fast as possible)')
+    .option('--key-field <name>', 'the JSON field, such as order.id, or the column that is the key')
+    .option('--key-separator <text>', 'in lines of text, what separates the key from the value')
+    .addOption(new Option('--form <form>', 'how to read the file (default: detected)').choices(LIST_FORMS))
+    .option('--json', 'print one JSON object instead of text', false)
+    .addOption(new Option('--markdown', 'print Markdown instead of text').default(false).conflicts('json'))
+    .action(async (options: CompareArguments) => {
+      const { runCompare } = await import('./compare-command.ts');
+      flushAndExit(await runCompare(options));
     });
 }
 

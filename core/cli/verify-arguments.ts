@@ -15,7 +15,7 @@ import {
   WORKLOAD_LIMITS,
   type Workload,
 } from '#core/verify/workload.ts';
-import { parsePortOption, UsageError } from './command.ts';
+import { parseInteger, parsePortOption, UsageError } from './command.ts';
 import { readRecordsFile } from './user-file.ts';
 
 /** The records must fit into a log snapshot's `scenario.json`. */
@@ -164,9 +164,4 @@ function readTemplates(path: string, inputs: Workload['inputs']): Workload['temp
   const unfed = inputs.find(({ name }) => listTemplates({ templates }, name).length === 0);
   if (unfed) throw new UsageError(`${option}: no record is for --input ${unfed.name}`);
   return templates;
-}
-
-function parseInteger(option: string, text: string, min: number, max: number): number {
-  if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
-  throw new UsageError(`${option} ${text}: expected a whole number from ${min} to ${max}`);
 }

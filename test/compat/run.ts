@@ -23,6 +23,7 @@ const CHECKS = new Map<string, () => Promise<Result>>([
   ['restarts', () => runScript('own-client-through-restarts')],
   ['tools', () => runScript('apache-tools')],
   ['compaction', compareCompaction],
+  ['sizes', () => runScript('compare-like-kafka')],
   ['streams', () => runScript('streams-exactly-once')],
   [
     'tshark',

@@ -1,7 +1,9 @@
 import { compareMessage } from '#core/lab-api/compare/compare-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { createSampleOrder, expandTemplate } from '../clients/producers/producer-plan.ts';
+import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
+import { expandTemplate } from '../clients/producers/producer-plan.ts';
 import type { Lab } from '../lab.ts';
+import { readProducerList } from '../sandbox/producer-records.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the `compare.*` calls. */
@@ -12,22 +14,16 @@ export function createCompareCalls(lab: Lab): NamespaceHandlers<'compare'> {
       const { settings, label } = lab.processes.get(process);
       if (settings.consumer)
         throw labError('BAD_INPUT', compareMessage('compare.notProducer', { process: label }));
-      const { template } = settings;
-      const pattern = (number: number) => {
-        const {
-          key,
-          value,
-          headers = [],
-        } = template ? expandTemplate(template, { letter: 'x', number }) : createSampleOrder(number);
-        return { key, value, headers };
-      };
+      const list = await readProducerList(lab, settings);
+      const pattern = (number: number) =>
+        expandTemplate(settings.template ?? DEFAULT_TEMPLATE, { letter: 'x', number });
       // The producer's guarantee sets this, and would rule out every value but `all`.
       const { 'enable.idempotence': _idempotence, ...withoutIdempotence } = settings.config;
       const input = {
         plan,
         producer: { process, label, isTransactional: settings.transactionalId !== null },
         settings: plan.setting === 'acks' ? { ...settings, config: withoutIdempotence } : settings,
-        source: { pattern },
+        source: list ? { list, fileName: settings.list?.name || null } : { pattern },
       };
       const release = lab.savedRuns?.holdBackgroundSaves();
       return lab.comparisons.run(input, control).finally(release);

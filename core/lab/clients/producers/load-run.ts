@@ -59,7 +59,7 @@ class LoadRun {
       this.#nextRecord = () => ({ topic, key: null, value: values.next() });
       return;
     }
-    const list = records.map((record) => ({ ...record, topic })).values();
+    const list = records.values();
     this.#nextRecord = () => requireNonNull(list.next().value, 'a record that was not sent yet');
     // Otherwise the batches would grow from round to round, and the result would depend on the number of rounds.
     context.producer.resetCompressionEstimate(topic);

@@ -217,7 +217,9 @@ export class ProducerWorker {
         await this.#requireProducer().flush();
         return this.#stopAuto();
       case 'addLoadRecords':
-        return this.#loadState.addRecords(command.records);
+        for (const record of command.records)
+          this.#loadState.records.push(toProducerRecord(record, this.#settings?.topic ?? ''));
+        return;
       case 'commit':
         return this.#endTransaction('commit');
       case 'abort':

@@ -10,6 +10,7 @@ import {
 } from '#core/lab-api/compare/compare-contract.ts';
 import { countRecordBytes, LIST_BYTES_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { LoadRecord } from '../../clients/producers/load-plan.ts';
+import type { OutgoingRecord } from '../../clients/producers/producer-messages.ts';
 import type { BenchmarkVariantView } from '../benchmarks/benchmark-results.ts';
 import { runBenchmark } from '../benchmarks/run-benchmark.ts';
 import { computeSummaryStats } from '../benchmarks/summary-stats.ts';
@@ -27,7 +28,7 @@ const PART_BYTES = 128 * 1024;
 /** The records of a comparison: a list, or a function that makes the record with a one-based number. */
 export type RecordSource =
   | { readonly list: readonly ListRecord[]; readonly fileName: string | null }
-  | { readonly pattern: (number: number) => ListRecord };
+  | { readonly pattern: (number: number) => OutgoingRecord };
 
 interface CompareInput extends Pick<CompareView, 'plan' | 'producer'> {
   readonly settings: BaseSettings;
@@ -113,13 +114,18 @@ async function selectRecords(task: Task, source: RecordSource, { rate }: Compare
   const parts: LoadRecord[][] = [];
   let [records, bytes, hasDestinations] = [0, 0, false];
   for (; records < count && bytes <= LIST_BYTES_MAX; records++) {
-    const { topic, partition, ...record } = isList
-      ? requireNonNull(source.list[records], 'the record')
-      : source.pattern(records + 1);
+    const {
+      topic,
+      partition,
+      key,
+      value,
+      headers = [],
+    } = isList ? requireNonNull(source.list[records], 'the record') : source.pattern(records + 1);
+    const record = { key, value, headers };
     if (bytes >= parts.length * PART_BYTES) parts.push([]);
     parts.at(-1)?.push(record);
     bytes += countRecordBytes(record);
-    hasDestinations ||= topic !== undefined || partition !== undefined;
+    hasDestinations ||= topic !== undefined || typeof partition === 'number';
     await task.yieldIfDue();
   }
   const origin = isList
