@@ -779,6 +779,8 @@ const DIRECT_EVENTS = {
       pauseMethod: oneOf('signal', 'pipe'),
       /** True if a new OS process is about to start. */
       isLaunch: flag,
+      /** Only in a baseline, which lacks the batches that it would follow from. */
+      writtenTopics: optional(list(name)),
       ...PROCESS_SETTINGS,
     },
     'A lab process is being launched, or its records, auto mode or commit mode changed.',

@@ -161,6 +161,7 @@ function describeProcess({ cluster }: History, described: Process, at: Seq, emit
     clientId,
     pauseMethod,
     isLaunch: true,
+    writtenTopics: [...described.writtenTopics],
   });
   if (osPid !== null) emit('process.started', { process: processId, clientId, osPid, name, transactionalId });
   if (change !== undefined) emit('process.stateChanged', change);

@@ -13,6 +13,8 @@ export interface Run {
 const OPEN = 'topic 1, producer shop, A send';
 const OPEN_IN_TWO = 'topic 2, producer shop, A send, A send alice';
 const PLAIN = 'enable.idempotence=false';
+const IN_TWO_TOPICS = `producer shop, A list orders+audit, A sendNext, A commit, A sendNext, A abort,
+  A sendNext, A kill, A startSecondInstance, B sendNext, B startSecondInstance, B sendNext, C sendNext, C commit`;
 const deliver = (count: number, position = '') => Array(count).fill(`deliver ${position}`.trim()).join(', ');
 
 /** By file name. */
@@ -32,6 +34,10 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `${OPEN}, A pause, A startSecondInstance, A resume, A send, A abort, B send, B commit, B startSecondInstance, B send`,
   },
   'zombie-tv1': { actions: `TV1, ${OPEN}, A commit, A send, A startSecondInstance, A commit` },
+  'two-topics': { actions: IN_TWO_TOPICS },
+  'two-topics-tv1': {
+    actions: `TV1, ${IN_TWO_TOPICS}, C step, C sendNext, ${deliver(4)}, C commit, ${deliver(3)}`,
+  },
   timeout: {
     actions: `TV1, ${OPEN}, skipToTimeout shop, A send, A abort, A kill, A restart, A send, skipToTimeout shop, A startSecondInstance, A commit`,
   },

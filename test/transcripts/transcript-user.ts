@@ -4,6 +4,7 @@ import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { CallName, InputOf, LabHandlers } from '#core/lab-api/contract.ts';
+import { formatListLine } from '#core/lab-api/records/list-setting.ts';
 import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { DEFAULT_SETTINGS } from '../../renderer/features/sandbox/producer/producer-defaults.ts';
@@ -148,6 +149,8 @@ export class TranscriptUser {
       ),
       send: ([key = 'dave', count]) =>
         ignoreResult(this.#call('producers.send', createRecords(key, this.#takeValue(), count))),
+      list: ([topics = '']) => this.#setList(processId, topics.split('+')),
+      sendNext: () => ignoreResult(this.#call('producers.send', { process: processId })),
       tombstone: ([key = 'dave']) => this.#call('producers.send', createRecords(key, null)),
       startAuto: ([rate]) =>
         this.#call('producers.startAuto', { ...createRecords('dave', 'auto'), perSecond: Number(rate) }),
@@ -155,6 +158,21 @@ export class TranscriptUser {
       abort: () => ignoreResult(this.#call('producers.abort', { process: processId })),
       step: () => this.#call('faults.startStepping', { process: processId }),
     };
+  }
+
+  /** Gives a producer a list of which each Send writes one record to each topic. */
+  async #setList(processId: string, topics: readonly string[]): Promise<void> {
+    const records = Array.from({ length: 8 }, (_, index) =>
+      topics.map((topic) => ({ topic, key: 'dave', value: `${topic}${index + 1}`, headers: [] })),
+    );
+    const bytes = Buffer.from(records.flat().map(formatListLine).join(''));
+    const { upload } = await this.calls['snapshots.startUpload']({ name: 'list', sizeBytes: bytes.length });
+    await this.#call('snapshots.uploadChunk', { upload, position: 0, base64: bytes.toString('base64') });
+    await this.#call('producers.setRecords', {
+      process: processId,
+      records: { upload, name: '', reading: { form: 'jsonRecords' } },
+      count: topics.length,
+    });
   }
 
   #listProgramCalls(name: string): Verbs {

@@ -24,7 +24,10 @@ interface Consumption {
 /** A lab process at one position. */
 export interface Process extends Pick<Configuration, 'workspace' | 'clientId' | 'pauseMethod'> {
   readonly id: string;
-  readonly settings: Omit<Configuration, 'process' | 'workspace' | 'clientId' | 'pauseMethod' | 'isLaunch'>;
+  readonly settings: Omit<
+    Configuration,
+    'process' | 'workspace' | 'clientId' | 'pauseMethod' | 'isLaunch' | 'writtenTopics'
+  >;
   /** The time of its first launch. */
   readonly startedAtMs: number;
   /** The position of its latest launch. */
@@ -116,7 +119,15 @@ export class Processes {
   }
 
   #onConfigured({ seq, atMs, data }: LabEvent<'process.configured'>): void {
-    const { process: id, workspace, clientId, pauseMethod, isLaunch, ...settings } = data;
+    const {
+      process: id,
+      workspace,
+      clientId,
+      pauseMethod,
+      isLaunch,
+      writtenTopics: restored,
+      ...settings
+    } = data;
     const launching = { ...LAUNCHING, launchSeq: seq, sinceMs: atMs };
     const earlier = this.find(id) ?? {
       ...launching,
@@ -132,7 +143,8 @@ export class Processes {
     const continued =
       this.find(id) ??
       this.list().findLast((each) => transactionalId && each.settings.transactionalId === transactionalId);
-    const writtenTopics = continued?.settings.topic === topic ? continued.writtenTopics : [];
+    const writtenTopics =
+      restored?.slice(0, TOPICS_MAX) ?? (continued?.settings.topic === topic ? continued.writtenTopics : []);
     const identity = { id, workspace, clientId, pauseMethod, settings, writtenTopics };
     this.#processes.set(id, seq, { ...earlier, ...identity, ...(isLaunch && launching) });
   }

@@ -72,23 +72,26 @@ export async function ensureTopic(lab: Lab, topic: string): Promise<void> {
     await createSandboxTopic(lab, topic, DEFAULT_PARTITIONS);
 }
 
-/** Deletes a topic after removing the lab processes that write to it, whose next Metadata request would create it again. One
- * whose records only name it is killed, and keeps its card. */
+/**
+ * Deletes a topic after removing the lab processes that write to it, whose next Metadata request would create it again. One with
+ * another topic of its own is only killed, so that it keeps its records.
+ */
 export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void> {
   await checkSandboxTopic(lab, topic);
   requireRunningBroker(lab.cluster);
   const writers = lab.processes
     .all()
     .filter(
-      ({ id, workspace, settings }) =>
-        workspace === 'sandbox' &&
-        settings.consumer?.role !== 'consumer' &&
-        (settings.topic === topic || lab.history.processes.find(id)?.writtenTopics.includes(topic)),
+      ({ workspace, settings }) =>
+        workspace === 'sandbox' && settings.topic === topic && settings.consumer?.role !== 'consumer',
     );
-  const isStepping = writers.some(({ id }) => isStepped(lab.history, id, PRESENT));
+  const guests = lab.processes.all().filter(({ id, settings }) => {
+    const { writtenTopics = [] } = lab.history.processes.find(id) ?? {};
+    return settings.topic !== topic && [...listNamedTopics(settings), ...writtenTopics].includes(topic);
+  });
+  const isStepping = [...writers, ...guests].some(({ id }) => isStepped(lab.history, id, PRESENT));
   await Promise.all(writers.map((process) => lab.processes.remove(process)));
-  for (const process of lab.processes.all())
-    if (listNamedTopics(process.settings).includes(topic)) await process.kill();
+  await Promise.all(guests.map((process) => process.kill()));
   if (isStepping) lab.stepper.stop('dropped');
   await abortTransactions(lab, topic, writers);
   if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);

@@ -82,10 +82,7 @@ function listTemporaryData(lab: Lab): ResetLoss[] {
 
 /** Includes the topics of the lab's clients, which the broker may have created for them. Without saved runs or on a copy, the origin is irrelevant. */
 function listOwnTopicIds(lab: Lab): ReadonlySet<string> {
-  const used = lab.history.processes
-    .list()
-    .flatMap(({ settings, writtenTopics }) => [settings.topic, ...writtenTopics]);
-  const names = [...listCreatedTopics(lab), ...used];
+  const names = [...listCreatedTopics(lab), ...lab.processes.all().map(({ settings }) => settings.topic)];
   const own = listTopicVersions(lab).filter(
     ({ name, isOfDemo }) => !lab.savedRuns || lab.copy || isOfDemo || names.includes(name),
   );

@@ -60,7 +60,7 @@
   const heads = $derived(describeLifelines(view, text.t));
   const names = $derived(
     new Labels(
-      heads.map(({ detail = '' }) => detail),
+      [...heads.map(({ detail = '' }) => detail), ...view.clients.flatMap(({ ownName }) => ownName ?? [])],
       'name',
     ),
   );
@@ -155,7 +155,9 @@
         {#if index >= view.clients.length || draws('producerIds')}
           <span class="mono truncate"><Label text={detail ?? ''} shorten={names.fit} /></span>
         {/if}
-        {#if remark}
+        {#if remark && index < view.clients.length}
+          <span class="truncate"><Label text={remark} shorten={names.fit} /></span>
+        {:else if remark}
           <span class="truncate">{remark}</span>
         {/if}
       </div>

@@ -99,6 +99,8 @@ export const sandboxEn = {
     'The timeline and the saved runs keep copies of the records. To remove those too, {isCopy, select, true {delete the saved runs in the Source menu, and } other {}}press Reset lab in Settings, which empties the whole lab.',
   'topic.delete.clients':
     'The lab clients that write to this topic are also removed: {clients}. Their open transactions are aborted.',
+  'topic.delete.guests':
+    'The producers whose records name this topic are killed, because they would create it again: {clients}. You can restart them.',
   'topic.problem.partitions': 'Enter a partition count from {min} to {max}.',
 
   'cleanup.controls': 'Segments of {name}',

@@ -98,6 +98,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '타임라인과 저장된 실행에는 레코드의 사본이 남습니다. 사본까지 지우려면 {isCopy, select, true {소스 메뉴에서 저장된 실행을 삭제하고 } other {}}설정에서 실습 초기화를 누르세요. 초기화하면 실습 환경 전체가 비워집니다.',
   'topic.delete.clients':
     '이 토픽에 쓰는 실습 클라이언트({clients})도 제거되며, 열려 있는 트랜잭션은 중단됩니다.',
+  'topic.delete.guests':
+    '레코드에 이 토픽을 지정한 프로듀서({clients})는 토픽을 다시 만들지 않도록 강제 종료됩니다. 나중에 재시작할 수 있습니다.',
   'topic.problem.partitions': '파티션을 {min}개 이상 입력하세요. 샌드박스에서는 {max}개까지 가능합니다.',
 
   'cleanup.controls': '{name}의 세그먼트',

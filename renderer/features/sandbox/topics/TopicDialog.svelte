@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** The dialog that creates, edits or deletes a topic. */
   import { untrack } from 'svelte';
   import { TOPIC_NAME } from '#core/base/topic-partition.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  /** The dialog that creates, edits or deletes a topic. */
+  import { listNamedTopics } from '#core/lab-api/record-template.ts';
   import type { ForeignRecords, LogConfigs } from '#core/lab-api/views/cleanup-views.ts';
   import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
   import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
@@ -59,10 +60,13 @@
   const isNameValid = $derived(TOPIC_NAME.test(name));
   const clients = $derived(
     labStore.sandboxProcesses
-      .filter(
-        ({ role, settings, outputTopics }) =>
-          role !== 'consumer' && [settings.topic, ...outputTopics].includes(name),
-      )
+      .filter(({ role, settings }) => role !== 'consumer' && settings.topic === name)
+      .map(({ id }) => toProcessLabel(id)),
+  );
+  const guests = $derived(
+    labStore.sandboxProcesses
+      .filter(({ state, settings }) => state !== 'dead' && settings.topic !== name)
+      .filter(({ settings, outputTopics }) => [...listNamedTopics(settings), ...outputTopics].includes(name))
       .map(({ id }) => toProcessLabel(id)),
   );
 
@@ -156,6 +160,7 @@
       <p class="prose" role="status">
         {text.t('topic.delete.about')}
         {clients.length > 0 ? text.t('topic.delete.clients', { clients: clients.join(', ') }) : ''}
+        {guests.length > 0 ? text.t('topic.delete.guests', { clients: guests.join(', ') }) : ''}
       </p>
       {#if !session.isRemote}
         <p class="prose">
