@@ -20,7 +20,6 @@ import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type {
   BrokerCount,
   LabView,
-  ProducerSettings,
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
@@ -38,7 +37,7 @@ import {
   writeSeedRecords,
 } from './clients/lab-clients.ts';
 import type { ProcessLauncher } from './clients/producers/launcher.ts';
-import { ProcessManager } from './clients/producers/process-manager.ts';
+import { ProcessManager, type StoppedClient } from './clients/producers/process-manager.ts';
 import { RecordLists } from './clients/producers/record-lists.ts';
 import { listPositionNotes } from './export/drafts.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
@@ -91,7 +90,7 @@ import { LaneViews } from './views/lane-views.ts';
 /** A temporary data directory for one broker, and the clients to list in the sandbox. */
 export interface SnapshotCopy extends TemporaryDirectory {
   readonly view: SnapshotCopyView;
-  readonly clients: readonly ProducerSettings[];
+  readonly clients: readonly StoppedClient[];
   /** The notes of the snapshot. */
   readonly notes: readonly Note[];
 }
@@ -302,7 +301,7 @@ export class Lab implements LabContext {
       // The clusters of lessons and trials have no sandbox.
       if (options.keepsSandbox || options.restart)
         lab.#recording.add(bus.subscribe((event) => lab.removals.handle(event)));
-      for (const settings of copy?.clients ?? []) lab.processes.addStopped({ settings });
+      for (const client of copy?.clients ?? []) lab.processes.addStopped(client);
       if (options.keepsSandbox && options.snapshotPlatform) {
         // A copy's own directory is temporary, so its runs are saved in the user's.
         const directories = {

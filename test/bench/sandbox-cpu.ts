@@ -206,7 +206,8 @@ try {
   await sleep(SETTLE_MS);
   await expect.poll(() => page.evaluate('document.getAnimations().length'), WAIT).toBe(0);
   await measureCpu('Six idle clients', root, callLab);
-  await callLab('producers.startAuto', { process, count: 3, perSecond: 1 });
+  await callLab('producers.setRecords', { process, count: 3, perSecond: 1 });
+  await callLab('producers.startAuto', { process });
   await measureCpu('One transaction per second', root, callLab);
   await new LabPage(page).goTo('Course');
   await sleep(SETTLE_MS);

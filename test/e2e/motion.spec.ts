@@ -113,7 +113,8 @@ test('the sandbox draws a record after its message, and its controls do not wait
   await a.button('Kill').click();
   await expectFrames(page, 'payments', 'killed aborted ABORT open');
   await a.button('Restart').click();
-  await lab.call('producers.startAuto', { process: 'A', count: 1, perSecond: 5 });
+  await lab.call('producers.setRecords', { process: 'A', perSecond: 5 });
+  await lab.call('producers.startAuto', { process: 'A' });
   await expect.poll(() => readFrame(page, 'payments')).toMatch(/^[^→]*COMMIT/);
 });
 

@@ -152,8 +152,15 @@ export class TranscriptUser {
       list: ([topics = '']) => this.#setList(processId, topics.split('+')),
       sendNext: () => ignoreResult(this.#call('producers.send', { process: processId })),
       tombstone: ([key = 'dave']) => this.#call('producers.send', createRecords(key, null)),
-      startAuto: ([rate]) =>
-        this.#call('producers.startAuto', { ...createRecords('dave', 'auto'), perSecond: Number(rate) }),
+      startAuto: async ([rate]) => {
+        const { template, ...input } = createRecords('dave', 'auto');
+        await this.#call('producers.setRecords', {
+          ...input,
+          records: { template },
+          perSecond: Number(rate),
+        });
+        await this.#call('producers.startAuto', { process: processId });
+      },
       commit: () => ignoreResult(this.#call('producers.commit', { process: processId })),
       abort: () => ignoreResult(this.#call('producers.abort', { process: processId })),
       step: () => this.#call('faults.startStepping', { process: processId }),

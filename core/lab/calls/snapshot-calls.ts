@@ -8,6 +8,7 @@ import { listExportTopics } from '../export/list-topics.ts';
 import { findRunScope } from '../export/run-scope.ts';
 import { toSnapshotError } from '../export/snapshot-error.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
+import { addLists } from '../sources/embedded/plan-copy.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireRestart } from './lab-calls.ts';
 
@@ -78,7 +79,7 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
         lab.opened.get(source),
       );
       const topics = state.topics.map(({ name }) => name).filter((name) => !isInternalTopic(name));
-      return { topics, clients: clients.map(({ name }) => name), omittedClients };
+      return { topics, clients: clients.map(({ settings }) => settings.name), omittedClients };
     },
     'snapshots.startCopy': async ({ source, discardsRun }, control) => {
       const restart = requireRestart(lab);
@@ -107,6 +108,7 @@ function createCopy(lab: Lab, source: string, control: TaskControl | undefined):
       } = listDrafts(lab.state).find(({ key }) => key === toArchiveDraftKey(createdAtMs, sizeBytes)) ??
       (await (await lab.getSource({ source })).readStory(task)) ??
       {};
+      const clients = await addLists(plan.clients, lab.opened.get(source), task);
       const directory = lab.createClusterDirectory();
       await Lab.writeCopy(platform, plan, directory, task);
       const view = {
@@ -114,7 +116,7 @@ function createCopy(lab: Lab, source: string, control: TaskControl | undefined):
         title,
         description: [description, joinStepNotes(notes)].filter(Boolean).join('\n\n'),
       };
-      return { ...directory, clients: plan.clients, notes, view };
+      return { ...directory, clients, notes, view };
     })
     .catch((error: unknown) => {
       throw toSnapshotError(error, (reason) => labMessage('lab.copy.failed', { reason }));

@@ -7,6 +7,7 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import type { SnapshotHistory } from '#core/snapshot/archive/write-archive.ts';
 import type { ScannedLogs } from '#core/snapshot/scope/coordinator-records.ts';
+import type { ReadList } from '#core/snapshot/scope/select-lists.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
 import type { LogSource } from '../sources/logs/log-source.ts';
@@ -23,6 +24,8 @@ export interface SnapshotPlatform {
 export interface ExportSource extends Omit<KnownTopics, 'topics'>, Pick<ScannedLogs, 'scanLog'> {
   /** Returns the recorded events and requests from the start of a resolved selection on, or null if there are only logs. */
   getHistory(selection: SnapshotSelection): SnapshotHistory | null;
+  /** Absent if the source cannot have producers' lists. */
+  readonly readList?: ReadList | undefined;
   /** True if the history was recorded on Fencepost's own broker. */
   readonly isFromBuiltInBroker?: boolean;
   /** Checks that report missing events or requests. */

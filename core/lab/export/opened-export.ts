@@ -38,6 +38,7 @@ export async function createOpenedExport(
         check === 'logOmitted' && isSelected({ topic: String(params['topic']), partition: 0 }),
     ) ?? [];
   return {
+    readList: async ({ id }) => source.archive?.readList(id, new Task({ clock, signal })) ?? [],
     exportedSelection: archive?.selection,
     isFromBuiltInBroker: archive?.point === 'turn',
     readTransactions: (id) => readStoredTransactions(disk, partitionFiles, id, new Task({ clock, signal })),

@@ -36,6 +36,7 @@ import { findRemovedNotes } from '#core/snapshot/scope/deleted-records.ts';
 import { findScope } from '#core/snapshot/scope/find-scope.ts';
 import { listExportedNames } from '#core/snapshot/scope/list-exported-names.ts';
 import { narrowHistory } from '#core/snapshot/scope/narrow-history.ts';
+import { selectLists } from '#core/snapshot/scope/select-lists.ts';
 import type { SourceTopic } from '#core/snapshot/scope/topic-choice.ts';
 import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
 import { isCoordinatorTopic, readPrefix } from '#core/snapshot/source/log-snapshot.ts';
@@ -166,12 +167,16 @@ export class SnapshotService {
     const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
+    const { readList } = source;
+    let unsentRecordCount = 0;
+    for await (const { unsentCount } of readList ? selectLists({ readList }, selected, history, scope) : [])
+      unsentRecordCount += unsentCount;
     return {
       selection: selected.selection,
       topicKeys: selected.choice.selected.map(({ key }) => key),
       partitions: logs.partitions,
       name: nameRun(kept),
-      unsentRecordCount: 0,
+      unsentRecordCount,
       stepCount: kept?.steps.length ?? 0,
       ...matchRecipe(kept?.steps ?? [], recipes, selected.choice.selected, lab),
       omittedNotes: exported.story?.notes?.filter((note) => !kept?.notes.includes(note)) ?? [],
@@ -272,6 +277,8 @@ export class SnapshotService {
       const { disk, clock, random } = this.#lab.platform;
       const { codecs, writtenBy, createTempDirectory } = this.#host;
       const history = source.getHistory(selected.selection);
+      // A page cannot be continued, so it needs no lists.
+      const readList = options.format === 'html' ? undefined : source.readList;
       const written = await writeSelection(
         { disk, clock, random, codecs, createTempDirectory, path, task },
         {
@@ -279,6 +286,7 @@ export class SnapshotService {
           selected,
           scanLog: source.scanLog,
           redact: options.redact === true,
+          listSource: readList && { readList, omittedLogs: options.omittedLogs },
           history: history && { ...history, originMs: options.originMs ?? history.originMs },
           story,
           noteCount,

@@ -93,7 +93,7 @@ export async function setList(
 export function rewindList({ processes }: Lab, process: LabProcess): void {
   const checkpoint = new Checkpoint();
   for (const each of processes.listInstances(process))
-    if (each.settings.list?.id === process.settings.list?.id) each.setRecords(checkpoint);
+    if (each.settings.list?.id === process.settings.list?.id) each.setRecords(0, checkpoint);
 }
 
 function assign(
@@ -102,8 +102,12 @@ function assign(
   position: number,
   changes: Partial<AutoSettings>,
 ): void {
-  const checkpoint = new Checkpoint(position);
-  for (const each of processes.listInstances(process)) each.setRecords(checkpoint, changes);
+  // After an edit, a restart still sends again what was not committed.
+  const { settings, listCheckpoint } = process;
+  const checkpoint = new Checkpoint(
+    settings.transactionalId === null ? position : Math.min(position, listCheckpoint.decided),
+  );
+  for (const each of processes.listInstances(process)) each.setRecords(position, checkpoint, changes);
   processes.pruneLists();
 }
 

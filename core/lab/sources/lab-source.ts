@@ -138,6 +138,8 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
         brokerPort: cluster.port,
         originMs: lab.startedAtMs,
       }),
+    // A damaged list must not keep the run from being saved.
+    readList: (list) => lab.processes.lists.load(list).catch(() => []),
     run: scope,
     scanLog: createLogScanner(cluster.logs),
     checks: journal.hasAllSince(scope?.afterSeq ?? 0)

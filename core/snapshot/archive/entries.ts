@@ -2,6 +2,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName, TOPIC_NAME } from '#core/base/topic-partition.ts';
 import { LEADER_EPOCH_FILE, PARTITION_METADATA_FILE, parseSegmentFileName } from '#core/format/file-names.ts';
+import { LIST_ID } from '#core/lab-api/records/list-setting.ts';
 import { CLUSTER_FILE } from '#core/log/directory/cluster-file.ts';
 import { CHECKPOINT_FILES, CLEAN_SHUTDOWN_FILE } from '#core/log/directory/log-directory.ts';
 import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
@@ -28,6 +29,11 @@ const FIXED_ENTRIES = new Set<string>([
   ),
 ]);
 
+/** Returns the entry of a producer's list of records. */
+export function toListEntry(id: string): string {
+  return `records/${id}.ndjson`;
+}
+
 /**
  * Returns true for the kinds of entry that an export writes. No other entry is extracted, because other programs act on files such as
  * `.git/config` or `.envrc` as soon as the user works in their folder.
@@ -35,6 +41,8 @@ const FIXED_ENTRIES = new Set<string>([
 export function isExportedEntry(name: string): boolean {
   if (FIXED_ENTRIES.has(name)) return true;
   const [root, folder = '', file = '', ...rest] = name.split('/');
+  const [id = ''] = folder.split('.');
+  if (LIST_ID.test(id) && name === toListEntry(id)) return true;
   return (
     root === ARCHIVE_FILES.logs &&
     rest.length === 0 &&

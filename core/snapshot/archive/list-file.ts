@@ -16,6 +16,12 @@ import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import { readPrefix } from '../source/log-snapshot.ts';
 import { readLines, tryParseJson } from './text-entry.ts';
 
+/** A list in a log snapshot. Null stands for a record that is left out, so that the positions in the events stay true. */
+export interface ExportedList {
+  readonly id: string;
+  readonly records: readonly (ListRecord | null)[];
+}
+
 const LINE = v.nullable(listRecord);
 const LIMITS = { name: 'list', linesMax: Infinity, lineBytesMax: LIST_FILE_BYTES_MAX };
 

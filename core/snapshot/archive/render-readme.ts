@@ -90,6 +90,10 @@ export function renderReadme(
   const replayRows = REPLAY_ENTRIES.filter(([name]) => entries.has(name)).map(
     ([name, contents]) => `| \`${name}\` | ${contents} |\n`,
   );
+  if ([...entries].some((name) => name.startsWith('records/')))
+    replayRows.push(
+      "| `records/` | the producers' lists of records, including unsent ones, one JSON value per line |\n",
+    );
   const hasPartitions = partitions.length > 0;
   return `# ${escapeMarkdown(story?.title.trim() ?? '') || 'Log snapshot'}
 

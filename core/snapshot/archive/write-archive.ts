@@ -1,6 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import { formatListLine } from '#core/lab-api/records/list-setting.ts';
 import type {
   SnapshotCheck,
   SnapshotScenario,
@@ -15,7 +16,8 @@ import { type LogSnapshot, sumSizeBytes } from '../source/log-snapshot.ts';
 import { hasPart } from '../source/resolve-selection.ts';
 import type { StoredEntry } from '../zip/stored-entry.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
-import { ARCHIVE_FILES } from './entries.ts';
+import { ARCHIVE_FILES, toListEntry } from './entries.ts';
+import type { ExportedList } from './list-file.ts';
 import { MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
@@ -65,6 +67,8 @@ export interface ArchiveContents {
   readonly scope?: NameScope | undefined;
   /** Null for a snapshot of a directory, which has only logs. */
   readonly history: SnapshotHistory | null;
+  /** The lists to which the history refers. */
+  readonly lists?: AsyncIterable<ExportedList> | undefined;
   readonly scenario: SnapshotScenario | null;
   /** The source's whole story, to which the selection is applied. */
   readonly story?: Story | null | undefined;
@@ -126,6 +130,7 @@ class ArchiveWriter {
   async write(contents: ArchiveContents): Promise<Pick<WrittenArchive, 'manifest' | 'story'>> {
     if (hasPart(contents.selection, 'logs')) await this.#writeLogs(contents.snapshot);
     const { checks: historyChecks, range, ...history } = await this.#writeHistory(contents);
+    for await (const list of contents.lists ?? []) await this.#writeList(list);
     const story = contents.story && selectStory(contents.story, contents, range);
     if (story) await this.#addText(ARCHIVE_FILES.story, [JSON.stringify(story, null, 1), '\n']);
     const omittedNotes =
@@ -189,6 +194,15 @@ class ArchiveWriter {
       await task.yieldIfDue();
     }
     snapshot.assertUnchanged();
+  }
+
+  async #writeList({ id, records }: ExportedList): Promise<void> {
+    const lines: Buffer[] = [];
+    for (const record of records) {
+      lines.push(Buffer.from(formatListLine(record)));
+      await this.#target.task.yieldIfDue();
+    }
+    await this.#addChunks(toListEntry(id), this.#nowMs, coalesceChunks(lines));
   }
 
   async #writeHistory({ history, selection }: ArchiveContents): Promise<WrittenHistory> {

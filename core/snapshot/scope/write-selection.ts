@@ -6,27 +6,31 @@ import { trimLogs } from '../source/trim-logs.ts';
 import type { ScannedLogs } from './coordinator-records.ts';
 import { omitDeletedContents } from './deleted-records.ts';
 import { findScope } from './find-scope.ts';
+import { omitMovedPatterns } from './moved-patterns.ts';
 import { narrowHistory } from './narrow-history.ts';
 import { narrowLogs } from './narrow-logs.ts';
+import { type ListSource, selectLists } from './select-lists.ts';
 
 /** A captured source, and what the user selected from it. */
 interface SelectedContents
-  extends Omit<ArchiveContents, 'selection' | 'scope'>,
+  extends Omit<ArchiveContents, 'selection' | 'scope' | 'lists'>,
     Pick<ScannedLogs, 'scanLog'> {
   readonly selected: ResolvedSelection;
   readonly redact: boolean;
+  readonly listSource?: ListSource | undefined;
 }
 
 /** Writes a log snapshot with only the selected contents. Every source is exported through it. Throws the errors of `writeArchive`. */
 export async function writeSelection(
   target: RedactedArchiveTarget,
-  { selected, redact, scanLog, ...contents }: SelectedContents,
+  { selected, redact, scanLog, listSource, ...contents }: SelectedContents,
 ): Promise<WrittenArchive> {
   const { disk, task, codecs, random } = target;
   const { selection, choice } = selected;
   const logs = { partitions: contents.snapshot.partitions, scanLog };
   const scope = (await findScope(selected, { logs, history: contents.history }, task)) ?? undefined;
   let { snapshot, history } = contents;
+  history &&= omitMovedPatterns(history, choice);
   history &&= await omitDeletedContents(history, choice, new Redactor(codecs, random), task);
   if (history && scope) history = await narrowHistory(history, scope, task);
   // A source that was itself filtered already has this check.
@@ -43,6 +47,7 @@ export async function writeSelection(
       selection,
       scope,
       history,
+      lists: listSource && selectLists(listSource, selected, contents.history, scope),
       snapshot,
       checks: [...selected.checks, ...checks],
     });

@@ -7,6 +7,7 @@ import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { deleteRecords } from './delete-records.ts';
 import type { ReplayLab } from './replay-lab.ts';
+import { setList } from './set-list.ts';
 import { StepLab } from './step-lab.ts';
 
 const TOPIC_NAMES = ['invoices', 'refunds'];
@@ -28,7 +29,7 @@ export interface MarkedTopic {
 /** A text that belongs to one topic. The contents of a record, and a note on it, also have its place. */
 export interface Marker {
   readonly text: string;
-  readonly kind: 'key' | 'value' | 'header' | 'id' | 'group' | 'client' | 'note' | 'stepnote';
+  readonly kind: 'key' | 'value' | 'header' | 'id' | 'group' | 'client' | 'note' | 'stepnote' | 'unsent';
   readonly topic: MarkedTopic;
   readonly visit: number;
   place?: { readonly partition: number; readonly offset: number } | undefined;
@@ -63,7 +64,7 @@ export class MarkedLab {
     this.actions.push(`${action} ${topic.name}`);
     if (action !== 'restart' && action !== 'useSandbox' && action !== 'transact') await this.#write(topic);
     if (action === 'transact') await this.#transact(topic);
-    else if (action === 'useSandbox') await this.#useSandbox(topic);
+    else if (action === 'useSandbox') await this.#useSandbox(topic).then(() => this.#useList(topic));
     else if (action === 'consume') await this.#consume(topic);
     else if (action === 'note') await this.#note(topic);
     else if (action === 'deleteRecords') await this.#deleteRecords(topic);
@@ -191,19 +192,60 @@ export class MarkedLab {
     );
     const lab = this.#lab;
     await lab.think(400);
-    const before = topic.startOffsets.map((_, partition) => this.#findEndOffset(topic, partition));
     const [key, value] = [this.#mark('key', topic), this.#mark('value', topic)];
     const template = { key: key.text, value: value.text, headers: [] };
-    await lab.press('producers.send', { process: id, count: 1, template });
+    await lab.press('producers.setRecords', { process: id, records: { template } });
+    await this.#sendNext(id, topic, [key, value]);
     await lab.press(transactionalId ? 'producers.commit' : 'producers.flush', { process: id });
     await lab.press('producers.kill', { process: id });
-    // Auto mode makes the record's contents a setting of the card.
-    await lab.press('producers.startAuto', { process: id, count: 1, template, perSecond: 1 });
+  }
+
+  /** Leaves a card with a list, whose first two records went to both topics in one transaction. It draws no random number. */
+  async #useList(own: MarkedTopic): Promise<void> {
+    const { call } = this.#driver;
+    const lab = this.#lab;
+    const other = await this.#requireTopic(TOPIC_NAMES.find((name) => name !== own.name) ?? '');
+    const round = this.markers.length;
+    const settings = { ...DEFAULT_SETTINGS, transactionalId: `list-${round}`, topic: own.name };
+    const { id } = await call('producers.start', settings);
+    await lab.think(400);
+    const items = [own, other, own, other].map((topic, index) => ({
+      topic,
+      markers: (['key', 'value', 'header'] as const).map((kind) =>
+        this.#mark(index < 2 ? kind : 'unsent', topic),
+      ),
+    }));
+    const records = items.map(({ topic, markers }) => {
+      const [key = '', value = '', header = ''] = markers.map(({ text }) => text);
+      return {
+        key,
+        value,
+        headers: [{ key: 'trace', value: header }],
+        topic: topic === own ? undefined : topic.name,
+      };
+    });
+    await setList(call, id, records, { name: this.#mark('unsent', other).text });
+    for (const { topic, markers } of items.slice(0, 2)) await this.#sendNext(id, topic, markers);
+    await lab.press('producers.commit', { process: id });
+    if (round % 3 === 0)
+      await lab.press('producers.configure', { process: id, settings: { ...settings, topic: other.name } });
+    if (round % 3 === 1) {
+      const template = { key: null, value: this.#mark('unsent', other).text, headers: [], topic: other.name };
+      await lab.press('producers.setRecords', { process: id, records: { template } });
+    }
+    await lab.press('producers.kill', { process: id });
+  }
+
+  /** Sends a card's next record, and notes where it is stored. */
+  async #sendNext(id: string, topic: MarkedTopic, markers: readonly Marker[]): Promise<void> {
+    const before = topic.startOffsets.map((_, partition) => this.#findEndOffset(topic, partition));
+    await this.#lab.press('producers.send', { process: id });
+    await this.#lab.press('producers.flush', { process: id });
+    const { files } = this.#driver.sim.lab.cluster;
     for (const [partition, fromOffset] of before.entries())
-      for (const batch of sim.lab.cluster.files?.readBatches({ topic: topic.name, partition }, fromOffset) ??
-        [])
+      for (const batch of files?.readBatches({ topic: topic.name, partition }, fromOffset) ?? [])
         if (!batch.isControl && batch.baseOffset >= fromOffset)
-          key.place = value.place = { partition, offset: batch.baseOffset };
+          for (const marker of markers) marker.place = { partition, offset: batch.baseOffset };
   }
 
   async #consume(topic: MarkedTopic): Promise<void> {

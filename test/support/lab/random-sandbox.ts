@@ -51,8 +51,11 @@ function createActions(sim: SimLab, random: SeededRandom): { readonly [name: str
     ...Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`work ${index}`, work])),
     disturb: () => runCommand(['pause', 'kill', 'startSecondInstance']),
     recover: () => runCommand(['resume', 'restart']),
-    auto: async () =>
-      calls['producers.startAuto']({ process: pick(await list())?.id ?? 'none', count: 2, perSecond: 1 }),
+    async auto() {
+      const ref = { process: pick(await list())?.id ?? 'none' };
+      await calls['producers.setRecords']({ ...ref, count: 2 });
+      return calls['producers.startAuto'](ref);
+    },
     addFault: () =>
       calls['faults.add']({
         match: { api: pick(['Produce', 'EndTxn']) },

@@ -17,6 +17,7 @@ import { readReplayPage } from '../snapshot/replay-page.ts';
 import { createTestDirectory, toNativePath } from '../system/files.ts';
 import { LabUser } from './lab-user.ts';
 import { exploreSandbox } from './random-sandbox.ts';
+import type { Call } from './set-list.ts';
 import { SimLab } from './sim-lab.ts';
 
 /** The input of an export that selects the whole source. */
@@ -37,6 +38,9 @@ export class ReplayLab {
   readonly sim: SimLab;
   /** Replaced by `relaunch`. */
   calls: LabHandlers;
+  /** Makes a call while simulated time passes. */
+  readonly call: Call = (name, input) =>
+    this.sim.settle((async () => (await this.calls[name](input as never)) as never)());
   readonly user: LabUser;
   readonly folder = createTestDirectory();
   /** The source and subject of the story. */
@@ -76,7 +80,7 @@ export class ReplayLab {
     this.calls = createLabHandlers(sim.lab);
     this.user = new LabUser({
       platform: sim.lab.platform,
-      call: (name, input) => sim.settle((async () => (await this.calls[name](input as never)) as never)()),
+      call: this.call,
       waitFor: (assertion) => sim.waitFor(assertion),
       settle: (promise) => sim.settle(promise),
       relaunch: () => this.relaunch(),

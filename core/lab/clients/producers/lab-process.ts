@@ -209,7 +209,7 @@ export class LabProcess implements ProcessListener {
       const record = takeOver(this);
       this.#generatedCount = record.number;
       this.#letter = record.letter;
-      if (this.settings.list) this.#sendList(true);
+      if (this.settings.list) this.#sendList(this.listCheckpoint.committed, true);
       if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
       this.command({ kind: 'continueAfter', record }).catch(() => undefined);
       if (this.#state === 'starting') this.#transitionTo('running');
@@ -227,6 +227,7 @@ export class LabProcess implements ProcessListener {
     this.settings = dateSettings(this.settings, this.#options.findTopic, false);
     this.#publishSettings({ isLaunch: true });
     this.#transitionTo('dead');
+    this.#listPosition = this.listCheckpoint.committed;
     this.noteCheckpoint();
     this.#print('settings restored; not started');
   }
@@ -285,27 +286,27 @@ export class LabProcess implements ProcessListener {
     if (rate !== undefined) this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
   }
 
-  /** Continues at a checkpoint, with the other records that `changes` sets or else in the same list. Like `setAuto`, it does not wait. */
-  setRecords(checkpoint: Checkpoint, changes?: Partial<AutoSettings>): void {
+  /** Continues at an index of its list, with the other records that `changes` sets or else in the same list. Like `setAuto`, it does not wait. */
+  setRecords(position: number, checkpoint: Checkpoint, changes?: Partial<AutoSettings>): void {
     const hadList = this.settings.list !== undefined;
     this.listCheckpoint = checkpoint;
     this.settings = { ...this.settings, ...changes };
-    if (hadList || this.settings.list) this.#sendList(changes !== undefined);
+    if (hadList || this.settings.list) this.#sendList(position, changes !== undefined);
     if (changes) this.setAuto(changes);
     if (this.settings.list) this.#publishCounts();
   }
 
-  #sendList(hasChanged: boolean): void {
+  #sendList(position: number, hasChanged: boolean): void {
     const { list } = this.settings;
     const records = hasChanged ? ((list && this.#options.findList(list.id)) ?? []) : undefined;
-    this.#listPosition = this.listCheckpoint.committed;
+    this.#listPosition = position;
     if (this.#launched === undefined || this.#state === 'dead') return;
     this.#listChanges++;
     // A promise would settle only after the reports that arrive together with the response.
     const done = () => void this.#listChanges--;
     const id = this.#nextCommandId++;
     this.#pending.set(id, { resolve: done, reject: done });
-    this.#launched.send({ kind: 'setList', id, position: this.#listPosition, records } as Json);
+    this.#launched.send({ kind: 'setList', id, position, records } as Json);
   }
 
   /** A list never repeats by itself, because a repeat would look like a duplicate. */

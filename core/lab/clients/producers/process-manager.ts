@@ -5,6 +5,7 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { createProcessId, toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { Checkpoint } from './checkpoint.ts';
@@ -44,6 +45,8 @@ export interface StoppedClient {
   readonly settings: ProducerSettings;
   /** It gets this label unless a later one is in use. */
   readonly label?: string;
+  /** The records of its list, unless they are stored in the data directory. */
+  readonly records?: readonly ListRecord[];
   /** Where it continues its list. */
   readonly listPosition?: number | undefined;
 }
@@ -142,7 +145,8 @@ export class ProcessManager {
   }
 
   /** Lists a sandbox client without running it. `restart` runs it. */
-  addStopped({ settings, label, listPosition }: StoppedClient): void {
+  addStopped({ settings, label, records, listPosition }: StoppedClient): void {
+    if (settings.list && records) this.lists.keep(settings.list.id, records);
     const process = this.#register(settings, 'sandbox', label);
     const other = this.listInstances(process).find(
       (each) => each !== process && each.settings.list?.id === settings.list?.id,

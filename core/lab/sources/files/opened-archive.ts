@@ -3,7 +3,8 @@ import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import type { Story } from '#core/lab-api/views/story-views.ts';
-import { ARCHIVE_FILES } from '#core/snapshot/archive/entries.ts';
+import { ARCHIVE_FILES, toListEntry } from '#core/snapshot/archive/entries.ts';
+import { readListFile } from '#core/snapshot/archive/list-file.ts';
 import type { VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
 import { readTimeline } from '#core/snapshot/archive/timeline.ts';
 import { extractFrames } from '#core/snapshot/capture/packet-capture.ts';
@@ -51,6 +52,11 @@ export class OpenedArchive {
       checks: [...checks, ...corruptions],
       decided: manifest.decided,
     };
+  }
+
+  /** Returns the records of a list whose ID has been validated. See `readListFile`. */
+  readList(id: string, task: YieldingTask): ReturnType<typeof readListFile> {
+    return readListFile(this.#disk, `${this.folder}/${toListEntry(id)}`, task);
   }
 
   /** Returns the recorded events and requests, or null if the archive contains no timeline. */

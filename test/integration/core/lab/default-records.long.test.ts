@@ -65,7 +65,8 @@ test.each([
 test('auto-sends other keys from a second instance without a transactional.id', async () => {
   const { sim, call, add, send, readKeys } = await start();
   await send(await add(null));
-  await call('producers.startAuto', { ...A, ...records, perSecond: 1 });
+  await call('producers.setRecords', { ...A, records, perSecond: 1 });
+  await call('producers.startAuto', A);
   await call('producers.startSecondInstance', A);
   await sim.waitFor(async () => expect(await readKeys()).toBe('g-1 x-1 x-2'));
 });

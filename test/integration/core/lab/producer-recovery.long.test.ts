@@ -66,7 +66,8 @@ describe.each([1, 2] as const)('under TV%i', (version) => {
     await expect(call('producers.commit', A)).rejects.toThrow('Timeout');
     await call('broker.start', null);
     await expectCard(A, { clientState: { transaction: 'READY' } });
-    await call('producers.startAuto', { ...A, ...records, perSecond: 1 });
+    await call('producers.setRecords', { ...A, records, perSecond: 1 });
+    await call('producers.startAuto', A);
     await expectCommitted('p-1 p-2 p-3');
   });
 

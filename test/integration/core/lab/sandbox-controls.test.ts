@@ -40,7 +40,8 @@ it('sends without flushing, and keeps the client.id and record numbers when reco
 
 it('kills an auto-mode producer while its transaction is open', async () => {
   const { lab, calls } = await startProducer({});
-  await calls['producers.startAuto']({ ...A, perSecond: 100, count: 3, template });
+  await calls['producers.setRecords']({ ...A, perSecond: 100, count: 3, records: { template } });
+  await calls['producers.startAuto'](A);
   await vi.waitUntil(() => lab.cluster.metadata.partitions('orders')[0]?.lastStableOffset, 30_000);
   expect(await calls['producers.killInTransaction'](A)).toMatchObject({
     state: 'dead',

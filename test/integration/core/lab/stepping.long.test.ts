@@ -293,7 +293,8 @@ it.each(['skip', 'wait'])('times a transaction out while its EndTxn waits (%s)',
 
 it('holds one message of a producer in auto mode, which continues afterwards', async () => {
   const lab = await StepLab.start({ transactionalId: null });
-  await lab.press('producers.startAuto', { ...A, count: 1, perSecond: 20 });
+  await lab.press('producers.setRecords', { ...A, perSecond: 20 });
+  await lab.press('producers.startAuto', A);
   await lab.think(10_000);
   expect((await lab.calls['producers.list']({})).value[0]?.pendingRecords).toBe(1);
   await lab.press('faults.stopStepping', null);

@@ -66,7 +66,7 @@ function isRequired(marker: Marker, format: 'fence' | 'html', { visit }: Origin)
   const { kind, topic } = marker;
   const isRecorded = marker.visit === visit;
   const hasLog = topic.deletedInVisit === undefined;
-  if (isOfDeletedRecord(marker)) return false;
+  if (isOfDeletedRecord(marker) || kind === 'unsent') return false;
   if (kind === 'stepnote') return isRecorded;
   if (kind === 'note') return visit !== undefined && (hasLog || isRecorded);
   if (format === 'html') return (kind === 'key' || kind === 'value') && hasLog;
@@ -112,6 +112,8 @@ async function expectExports(driver: ReplayLab, model: MarkedLab, origin: Origin
       await driver.calls['opened.close']({ id: opened.archiveId });
     }
   }
+  const hasNoContents = ({ kind }: Marker) => !['key', 'value', 'header', 'unsent'].includes(kind);
+  await expectFile(await driver.export({ source, redact: true }), hasNoContents, () => false);
   for (const { name: topic } of existing)
     for (const format of ['zip', 'csv', 'json'] as const) {
       const path = join(driver.folder, `${origin.name} ${topic} ${model.actions.length}.${format}`);

@@ -31,7 +31,8 @@ async function addCard(driver: ReplayLab, age: 'old' | 'new', changes: Partial<P
   };
   const { id } = await driver.sim.settle(Promise.resolve(driver.calls['producers.start'](settings)));
   const template = { key: 'order-{n}', value: `MARK-${age}-value`, headers: [] };
-  await lab.press('producers.startAuto', { process: id, count: 1, template, perSecond: 2 });
+  await lab.press('producers.setRecords', { process: id, records: { template }, perSecond: 2 });
+  await lab.press('producers.startAuto', { process: id });
   await lab.think(2_000);
   await lab.press('producers.stopAuto', { process: id });
   await lab.press('producers.kill', { process: id });
@@ -123,7 +124,8 @@ test('keeps a template that was set for a deleted topic, and so created the next
   await lab.press('producers.restart', { process });
   await deleteTopic(driver);
   const template = { key: null, value: 'MARK-new-value', headers: [] };
-  await lab.press('producers.startAuto', { process, count: 1, template, perSecond: 2 });
+  await lab.press('producers.setRecords', { process, records: { template }, perSecond: 2 });
+  await lab.press('producers.startAuto', { process });
   await driver.sim.waitFor(() => expect(listEnds(driver).some((end) => end > 0)).toBe(true));
   await lab.press('producers.stopAuto', { process });
   await expectMarks(driver, ['MARK-new-value', 'MARK-old-card']);

@@ -257,9 +257,8 @@ describe('an export', () => {
       await sandbox.startProducer({ topic: 'hidden' }),
     ];
     const template = { key: 'MARKER', value: 'MARKER', headers: [] };
-    await sim.settle(
-      Promise.resolve(calls['producers.startAuto']({ process: shown.id, count: 1, perSecond: 1, template })),
-    );
+    await calls['producers.setRecords']({ process: shown.id, records: { template } });
+    await calls['producers.startAuto']({ process: shown.id });
     await sim.settle(sleep(sim.lab.clock, 1_500));
     const fromMs = sim.lab.clock.nowMs();
     await sandbox.send(hidden, 'secret');

@@ -175,7 +175,8 @@ it('keeps a fault in the headline during routine traffic, also when its events a
   const { sandbox, press, read, wait } = await start();
   const { history } = sandbox.sim.lab;
   const { id: processId } = await sandbox.startProducer({ transactionalId: 'refund' });
-  await press('producers.startAuto', { process: processId, count: 1, perSecond: 2, template });
+  await press('producers.setRecords', { process: processId, perSecond: 2, records: { template } });
+  await press('producers.startAuto', { process: processId });
   await press('producers.kill', A);
   expect((await sandbox.calls['story.headline']({})).moment?.processId).toBe('B');
   history.trim(history.last);
@@ -189,7 +190,8 @@ it('names the successor when a resumed automatic producer commits', async () => 
   const { sandbox, press, replay, wait } = await start();
   const { history } = sandbox.sim.lab;
   await sandbox.addFault('EndTxn', { kind: 'loseRequest' });
-  await press('producers.startAuto', { ...A, count: 1, perSecond: 2, template });
+  await press('producers.setRecords', { ...A, perSecond: 2, records: { template } });
+  await press('producers.startAuto', A);
   await press('producers.pause', A);
   await press('producers.startSecondInstance', A);
   await press('producers.resume', A);
@@ -217,7 +219,8 @@ it('forgets the evicted states of a moment that never ends', async () => {
   const { sandbox, press, wait } = await start();
   const { history } = sandbox.sim.lab;
   const { id: processId } = await sandbox.startProducer({});
-  await press('producers.startAuto', { process: processId, count: 1, perSecond: 10, template });
+  await press('producers.setRecords', { process: processId, perSecond: 10, records: { template } });
+  await press('producers.startAuto', { process: processId });
   for (let round = 0; round < 2; round++) {
     const at = history.last;
     await wait(500);

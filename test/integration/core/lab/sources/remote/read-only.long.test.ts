@@ -30,12 +30,15 @@ function createInput(name: string, topic: string): unknown {
   return {
     ...createProducerSettings({ topic, transactionalId: `${topic}-1`, profile: '4.x' }),
     ...SELECTION,
-    ...fill('partition fromOffset baseOffset offset segment position timestampMs startOffset sinceSeq', 0),
-    ...fill('runId frame recordsMax bytesMax partitions', 1),
+    ...fill(
+      'partition fromOffset baseOffset offset segment position timestampMs startOffset sinceSeq from',
+      0,
+    ),
+    ...fill('runId frame recordsMax bytesMax partitions count', 1),
     ...fill('partitionsAfter untilFrame error', null),
     ...fill('clientIds apis keys moves', []),
     ...fill('onlyErrors includeIdle verifiesFiles', true),
-    ...fill('text file download archiveId groupId clientId searchId', topic),
+    ...fill('text file download archiveId groupId clientId searchId process', topic),
     ...fill('a b', {}),
     id: name.startsWith('opened.') ? 'o1' : 1,
     source: name === 'snapshots.planCopy' ? 'o1' : undefined,

@@ -58,6 +58,23 @@ test('rejects commands until writing is enabled', async () => {
   await expectFailure(calls['lab.startAfresh']({ confirmed: [] }), 'READ_ONLY');
 });
 
+test('lets records name no foreign topic, even if the producer may write to its own', async () => {
+  const { calls, local, server } = await startRemoteLab();
+  await local.lab.remote.setWritable(true);
+  const { id } = await calls['producers.start']({
+    ...createProducerSettings({ topic: 'mine' }),
+    acceptsWarnings: true,
+  });
+  const setTopic = (topic: string) =>
+    calls['producers.setRecords']({
+      process: id,
+      records: { template: { key: null, value: 'v', headers: [], topic } },
+    });
+  await expectFailure(setTopic('theirs'), 'NOT_OWNED');
+  await setTopic('audit');
+  expect(server.lab.cluster.metadata.topic('audit')).toBeDefined();
+});
+
 test('rejects the demo at once on a cluster that cannot list transactions, like Kafka 2.8', async () => {
   const { server, local } = await startRemoteLab();
   getBroker(server.lab).interceptor.onResponse(ApiVersions.key, (_, response) => {

@@ -1,0 +1,96 @@
+/** Decides which records of the producers' lists an export may have. */
+import { groupBy } from '#core/base/group-by.ts';
+import type { LabEvent } from '#core/events/event-bus.ts';
+import { LIST_ID, type ListSetting } from '#core/lab-api/records/list-setting.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
+import type { RecordTopic } from '#core/lab-api/views/lab-views.ts';
+import type { ExportedList } from '../archive/list-file.ts';
+import { isInTimeRange } from '../archive/timeline.ts';
+import type { SnapshotHistory } from '../archive/write-archive.ts';
+import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts';
+import type { NameScope } from './names.ts';
+
+/** Returns the records of a list, with null for each one that an earlier export left out, or none if the source no longer has it. */
+export type ReadList = (list: ListSetting) => Promise<readonly (ListRecord | null)[]>;
+
+/** The lists of a source, and the topics whose logs are not written although they are selected. */
+export interface ListSource {
+  readonly readList: ReadList;
+  readonly omittedLogs?: readonly string[] | undefined;
+}
+
+/** A producer that has a list at the end of the selected time range. */
+interface Holder {
+  readonly list: ListSetting;
+  /** Its last settings with that list, which can come after the range. */
+  configured: LabEvent<'process.configured'>;
+  /** The index of its next record. */
+  position: number;
+}
+
+/**
+ * Yields the lists that the exported producers have, one at a time. A record is kept only if every topic that it can have gone to is
+ * exported with its log, and has lost nothing to DeleteRecords since. Nothing records where each one was stored.
+ * @param history The source's history, before the scope is applied.
+ */
+export async function* selectLists(
+  { readList, omittedLogs = [] }: ListSource,
+  { selection, choice }: ResolvedSelection,
+  history: SnapshotHistory | null,
+  scope: NameScope | null | undefined,
+): AsyncGenerator<ExportedList & { readonly unsentCount: number }, void> {
+  if (history === null || !hasPart(selection, 'logs') || !hasPart(selection, 'timeline')) return;
+  const isExported = ({ name, createdAtMs, hasDeletedRecords }: RecordTopic, seq: number): boolean => {
+    const topic = choice.find(name, { atMs: createdAtMs });
+    const isDeletedLater = history.deletions.some((each) => each.topic === name && each.seq >= seq);
+    return (
+      topic !== undefined &&
+      choice.selected.includes(topic) &&
+      topic.deletedSeq === undefined &&
+      !(hasDeletedRecords || isDeletedLater || omittedLogs.includes(name))
+    );
+  };
+  const isInScope = ({ configured: { data } }: Holder) =>
+    !scope || (scope.allows(['process', data.process]) && scope.allows(['topic', data.topic]));
+  for (const holders of groupBy(listHolders(history, selection), ({ list }) => list.id).values()) {
+    const { list } = holders.find(isInScope) ?? {};
+    // The key is the topic that a record names, if any.
+    const isAllowed = new Map<string | undefined, boolean>();
+    for (const { seq, data } of holders.map(({ configured }) => configured))
+      for (const topic of data.recordTopics ?? []) {
+        const key = topic.isNamed ? topic.name : undefined;
+        isAllowed.set(key, isAllowed.get(key) !== false && isExported(topic, seq));
+      }
+    if (list === undefined || ![...isAllowed.values()].includes(true)) continue;
+    const records = (await readList(list)).map((record) =>
+      record && isAllowed.get(record.topic) ? record : null,
+    );
+    const sentCount = holders.reduce((count, { position }) => Math.max(count, position), 0);
+    if (records.some(Boolean))
+      yield { id: list.id, records, unsentCount: records.slice(sentCount).filter(Boolean).length };
+  }
+}
+
+function listHolders(
+  { baseline, events }: SnapshotHistory,
+  selection: ResolvedSelection['selection'],
+): Holder[] {
+  const holders = new Map<string, Holder>();
+  const range = { ...selection, fromMs: null };
+  for (const event of [...baseline, ...events].sort((a, b) => a.seq - b.seq)) {
+    if (event.type === 'process.configured') {
+      const { process, list } = event.data;
+      const holder = holders.get(process);
+      if (holder && holder.list.id === list?.id) holder.configured = event;
+      else if (!isInTimeRange(event, range)) continue;
+      // The ID becomes the name of a file.
+      else if (list && LIST_ID.test(list.id)) holders.set(process, { list, configured: event, position: 0 });
+      else holders.delete(process);
+    } else if (event.type === 'process.counted' && isInTimeRange(event, range)) {
+      const holder = holders.get(event.data.process);
+      if (holder) holder.position = event.data.listPosition?.next ?? 0;
+    } else if (event.type === 'process.removed' && isInTimeRange(event, range))
+      holders.delete(event.data.process);
+  }
+  return [...holders.values()];
+}
