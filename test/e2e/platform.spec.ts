@@ -73,12 +73,13 @@ test('works in half of a screen, in high contrast and from the keyboard', async 
     await page.getByRole('tab', { name: 'System' }).click();
   });
 
-  await test.step('Esc keeps the text of a field that is not a search', async () => {
+  await test.step('Esc closes the editor and keeps what was typed', async () => {
     await producer.nextRecord.click();
-    const key = producer.region.getByLabel('Key', { exact: true });
+    const key = producer.editor.getByLabel('Key', { exact: true });
     await key.fill('주문');
     await key.press('Escape');
-    await expect.soft(key).toHaveValue('주문');
+    await expect.soft(producer.nextRecord).toHaveText('next 주문');
+    await expect.soft(producer.nextRecord).toBeFocused();
   });
 
   await test.step('a switch that is on has a knob, and Deliver next stays under the pointer', async () => {

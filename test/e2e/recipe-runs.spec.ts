@@ -7,7 +7,7 @@ import { RECIPES } from '../../renderer/features/sandbox/recipes/recipes.ts';
 import { toHeadline } from '../support/headline.ts';
 import { CallGate } from './call-gate.ts';
 import { test as base } from './lab-fixture.ts';
-import { LabPage } from './pages/lab-page.ts';
+import { LabPage, ProcessCard } from './pages/lab-page.ts';
 import { PresenterPage } from './pages/presenter-page.ts';
 import { RecipePage } from './pages/recipe-page.ts';
 
@@ -29,7 +29,7 @@ const test = base.extend<{ ui: LabPage; recipe: RecipePage; gate: CallGate }>({
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('keeps Back, Next and Send to the recipe, beside a busy producer and with an edited Count', async ({
+test('keeps Back, Next and Send to the recipe, beside a busy producer and with an edited value', async ({
   page,
   lab,
   ui,
@@ -39,8 +39,7 @@ test('keeps Back, Next and Send to the recipe, beside a busy producer and with a
   await lab.call('producers.start', { ...BUSY, transactionalId: 'busy' });
   await recipe.choose('Fence a zombie');
   await recipe.hasStep();
-  await ui.showOptions();
-  await ui.client('B').getByLabel('Count', { exact: true }).fill('50');
+  await new ProcessCard(page, 'B').editRecord('Value', 'parcel-{n}');
   await recipe.bar.focus();
   await recipe.press('Send', 'Pause');
   for (const headline of [ui.status, presenter.headline]) {

@@ -41,7 +41,8 @@ test('shows one earlier instant in every area, and disables commands there', asy
   await expect(ui.clients).toHaveAccessibleName('Producer A, in a transaction');
   await ui.showOptions();
   const enabled = ui.clients.getByRole('button', { disabled: false });
-  await expect(enabled).toHaveText([/^Producer A/, 'next x-2', 'More', 'Output and details']);
+  await expect(enabled).toHaveText([/^Producer A/, 'More', 'Output and details']);
+  await expect(ui.client('A')).toContainText('next x-2');
   for (const name of ['Add producer', 'Crash broker']) await expect(ui.button(name)).toBeDisabled();
   await expect(page.getByRole('radio', { name: 'TV1' })).toBeDisabled();
   await page.keyboard.press('n');

@@ -1,6 +1,6 @@
 /** Turns a stored list into text again, so that the user can edit it. */
 import { MessageError } from '#core/base/message.ts';
-import { readRecords } from './read-records.ts';
+import { type ReadResult, readRecords } from './read-records.ts';
 import type { ListReading, ListRecord } from './record-list.ts';
 import { formatObject } from './split-json.ts';
 
@@ -12,17 +12,18 @@ import { formatObject } from './split-json.ts';
 export function formatRecords(
   records: readonly ListRecord[],
   original: ListReading,
-): { readonly text: string; readonly reading: ListReading } {
+): Omit<ReadResult, 'records'> & { readonly text: string } {
   const reading: ListReading = original.form === 'tableRows' ? { ...original, form: 'jsonValues' } : original;
   const separator = reading.keySeparator?.replaceAll('\\t', '\t');
   const text = records.map(({ key, value }) => (separator ? `${key}${separator}${value}` : value)).join('\n');
   const exact = records.map(formatRecord).join('\n');
   try {
-    if (readRecords(text, reading).records.map(formatRecord).join('\n') === exact) return { text, reading };
+    const { records: read, keyFields } = readRecords(text, reading);
+    if (read.map(formatRecord).join('\n') === exact) return { text, reading, keyFields };
   } catch (error) {
     if (!(error instanceof MessageError)) throw error;
   }
-  return { text: exact, reading: { form: 'jsonRecords' } };
+  return { text: exact, reading: { form: 'jsonRecords' }, keyFields: [] };
 }
 
 function formatRecord({ key, value, headers, topic, partition }: ListRecord): string {

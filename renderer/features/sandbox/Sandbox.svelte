@@ -12,6 +12,7 @@
   import ProducerDialog from './producer/ProducerDialog.svelte';
   import RecipeBar from './recipes/RecipeBar.svelte';
   import { useRecipes } from './recipes/recipe-store.svelte.ts';
+  import RecordsPanel from './records/RecordsPanel.svelte';
   import SandboxTabs from './SandboxTabs.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';
 
@@ -59,6 +60,9 @@
       >
     {/if}
   </SandboxTabs>
+  {#if labWindow.presented === null}
+    <RecordsPanel />
+  {/if}
   {#if labStore.rejectedWithoutLane.value.length > 0}
     <Panel title={text.t('rejection.withoutLane')}>
       <div class="rejected"><RejectedWriteList writes={labStore.rejectedWithoutLane.value} /></div>

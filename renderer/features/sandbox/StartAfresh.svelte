@@ -22,7 +22,7 @@
       losses = await session.call('lab.startAfresh', { confirmed });
       isOpen = losses.length > 0;
     });
-    // After a reset every window reloads, which discards its drafts, selection and recipe.
+    // After a reset every window reloads, which discards its selection and recipe.
     isBusy = hasResponded && !isOpen;
   }
 </script>

@@ -11,10 +11,9 @@ import type { HeadlineView, MomentName } from '#core/lab-api/views/moment-views.
 import { combineKnown, loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
-import { sendTombstone } from './next/sandbox-action.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { GUARANTEES } from './producer/producer-form.ts';
-import { createDraft, parseDraft, type RecordDraft } from './producer/record-draft.ts';
+import { RecordsEditor, type RecordsMode } from './records/records-editor.svelte.ts';
 import { SteppingStore } from './stepping/stepping-store.svelte.ts';
 
 /** The tabs of the main panel. */
@@ -25,13 +24,13 @@ export function createClientScope({ id, clientId }: Pick<ProcessView, 'id' | 'cl
   return { clientIds: [clientId], process: id, topics: [] };
 }
 
-/** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */
+/** The sandbox's selection and open dialogs, which are kept while another area is shown. */
 export class SandboxStore {
   tab: (typeof TABS)[number] = $state('system');
   /** The process ID or external client.id of each card that shows its faults and settings while it is open. */
   readonly expanded = new SvelteSet<string>();
-  /** The process ID of each card that shows its record's key and value while it is open. */
-  readonly editing = new SvelteSet<string>();
+  /** The open editor of the selected producer's records. */
+  recordsEditor: RecordsEditor | null = $state.raw(null);
   /** Whether a client is being started without a dialog. */
   isAdding = $state(false);
   selectedTopicName: string | null = $state(null);
@@ -49,7 +48,8 @@ export class SandboxStore {
   #idsWhenPinned: readonly string[] = [];
   /** The external clients that a live headline has named, each with the kinds of its moments. */
   readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
-  readonly #drafts = new Map<string, RecordDraft>();
+  /** Resolves when the editor that was closed last has stored its edits. */
+  #closing: Promise<unknown> | undefined;
   readonly #labWindow: LabWindow;
   #lastShownTopic: string | undefined;
 
@@ -205,34 +205,36 @@ export class SandboxStore {
     if (takesOver || labStore.selectedProcessId !== this.selectedId) this.#select(id);
   }
 
-  /** Returns the reactive composer fields of a producer. */
-  getDraft({ id, settings }: ProcessView): RecordDraft {
-    const draft = $state(this.#drafts.get(id) ?? createDraft(settings));
-    this.#drafts.set(id, draft);
-    return draft;
+  /** Selects a producer and opens the editor of its records. By default it shows what the producer has. */
+  async editRecords(processId: string, mode?: RecordsMode): Promise<void> {
+    this.closeRecords();
+    await this.#closing;
+    const process = this.#labWindow.labStore.findProcess(processId);
+    if (process === undefined) return;
+    this.pinClient(process);
+    this.recordsEditor = new RecordsEditor(this.#labWindow, process);
+    if (mode) this.recordsEditor.mode = mode;
   }
 
-  /** Sends a producer's draft, or starts sending it automatically. An invalid draft is not sent. */
-  async sendDraft(process: ProcessView, call: 'producers.send' | 'producers.startAuto'): Promise<void> {
-    const records = parseDraft(this.getDraft(process));
-    if (typeof records === 'string') return;
-    await this.#labWindow.attempt(() =>
-      this.#labWindow.session.call(call, { process: process.id, ...records }),
-    );
+  /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported. */
+  closeRecords(editor = this.recordsEditor): void {
+    if (editor === null || editor !== this.recordsEditor) return;
+    this.recordsEditor = null;
+    this.#closing = this.#labWindow.attempt(() => editor.save());
   }
 
-  /** Sends one record with the key of a producer's draft and a null value. */
-  async sendTombstone(process: ProcessView): Promise<void> {
-    const { session } = this.#labWindow;
-    this.selectClient(process);
-    await this.#labWindow.attempt(() =>
-      sendTombstone(session.call.bind(session), process.id, this.getDraft(process).key),
-    );
+  /** Resolves when the lab has what the user has typed for a producer. @throws {LabError} If that is invalid. */
+  async saveRecords(processId: string): Promise<void> {
+    await this.#closing;
+    if (this.recordsEditor?.processId === processId) await this.recordsEditor.save();
   }
 
-  /** Applies an edited draft to a producer that is auto-sending. */
-  updateAuto(process: ProcessView): void {
-    if (process.settings.transactionsPerSecond > 0) void this.sendDraft(process, 'producers.startAuto');
+  /** Makes a call that depends on a producer's records, once the lab has what the user has typed. */
+  async useRecords({ id }: ProcessView, call: `producers.${'send' | 'sendTombstone' | 'startAuto' | 'rewindList'}`): Promise<void> {
+    await this.#labWindow.attempt(async () => {
+      await this.saveRecords(id);
+      await this.#labWindow.session.call(call, { process: id });
+    });
   }
 
   /** Starts a producer with the suggested settings, and selects it. */
@@ -256,9 +258,11 @@ export class SandboxStore {
 
   /** Opens the dialog that configures a process or, without one, starts a producer. */
   async openProducerDialog(process?: Pick<ProcessView, 'id' | 'settings'>): Promise<void> {
+    this.closeRecords();
+    await this.#closing;
     if (!(await this.#labWindow.attempt(() => this.loadNames()))) return;
     this.producerDialog = process
-      ? { settings: process.settings, processId: process.id }
+      ? { settings: (this.#labWindow.labStore.findProcess(process.id) ?? process).settings, processId: process.id }
       : { settings: this.suggestSettings() };
   }
 

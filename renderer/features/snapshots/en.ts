@@ -181,6 +181,8 @@ export const snapshotsEn = {
   'export.noLog': 'no log, but the file can show its records',
   'export.summary':
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}{omitted, plural, =0 {} one { (1 note left out)} other { (# notes left out)}}{hasDescription, select, true {, a description} other {}}',
+  'export.unsentRecords':
+    'The file also includes {count, plural, one {# record} other {# records}} of your lists that {count, plural, one {has} other {have}} not been sent.',
   'export.rewound':
     'You are viewing an earlier moment, but the file also includes everything that has happened since then.',
   'export.wholeRun': 'The file also includes the steps that come after the step that you are viewing.',

@@ -175,6 +175,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.noLog': '로그 없음, 파일에는 레코드가 남을 수 있음',
   'export.summary':
     '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}{omitted, plural, =0 {} other { (메모 #개 제외)}}{hasDescription, select, true {, 설명 포함} other {}}',
+  'export.unsentRecords': '목록에서 아직 보내지 않은 레코드 {count, number}개도 파일에 담깁니다.',
   'export.rewound': '지금은 지난 시점을 보고 있지만, 파일에는 그 뒤에 일어난 일까지 모두 담깁니다.',
   'export.wholeRun': '지금 보고 있는 단계뿐 아니라 이후 단계도 파일에 담깁니다.',
   'export.stepLimit':

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Accepts files dropped anywhere in the window and shows a hint during the drag. */
+  /** Accepts files dropped anywhere in the window and shows a hint during the drag. An element with `data-drop-zone` takes its own. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
 
@@ -23,7 +23,7 @@
 
   function onDrop(event: DragEvent): void {
     isDragging = false;
-    if (!hasFiles(event)) return;
+    if (!hasFiles(event) || event.defaultPrevented) return;
     event.preventDefault();
     void opener.openDroppedFiles([...(event.dataTransfer?.files ?? [])]);
   }
@@ -39,7 +39,7 @@
 />
 
 {#if isDragging}
-  <div class="target" role="status"><p>{text.t('open.drop')}</p></div>
+  <div class="target" data-dragging role="status"><p>{text.t('open.drop')}</p></div>
 {/if}
 
 <style>
@@ -58,6 +58,10 @@
     content: "";
     position: fixed;
     inset: 0;
+  }
+  :global(body:has([data-dragging]) [data-drop-zone]) {
+    z-index: calc(var(--z-toast) + 1);
+    outline: 2px dashed var(--accent);
   }
   p {
     padding: 10px 16px;

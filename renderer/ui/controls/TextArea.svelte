@@ -1,26 +1,35 @@
 <script lang="ts">
-  /** A labelled input for several lines of prose. */
-  interface Props {
+  /** A labelled input for several lines of prose or data. */
+  import type { HTMLTextareaAttributes } from 'svelte/elements';
+
+  interface Props extends Pick<HTMLTextareaAttributes, 'placeholder' | 'readonly' | 'onpaste'> {
     readonly label: string;
     readonly value: string;
-    readonly placeholder?: string;
     readonly onInput: (value: string) => void;
     readonly rows: number;
     /** In UTF-16 code units. */
-    readonly maxLength: number;
+    readonly maxLength?: number;
+    readonly isLabelHidden?: boolean;
+    /** Places the label before the input. */
+    readonly isInline?: boolean;
+    readonly isMono?: boolean;
+    /** Scrolls long lines instead of wrapping them. */
+    readonly keepsLines?: boolean;
   }
 
-  const { label, value, placeholder, onInput, rows, maxLength }: Props = $props();
+  const { label, value, onInput, maxLength, isLabelHidden, isInline, isMono, keepsLines, ...rest }: Props = $props();
   const id = $props.id();
 </script>
 
-<div>
-  <label for={id}>{label}</label>
+<div class={{ inline: isInline }}>
+  <label for={id} class={{ 'sr-only': isLabelHidden }}>{label}</label>
   <textarea
     {id}
-    {rows}
     {value}
-    {placeholder}
+    {...rest}
+    class={{ mono: isMono }}
+    style:white-space={keepsLines ? 'pre' : undefined}
+    spellcheck={isMono ? false : undefined}
     maxlength={maxLength}
     oninput={(event) => onInput(event.currentTarget.value)}
   ></textarea>
@@ -31,6 +40,15 @@
     display: grid;
     gap: 4px;
     min-width: 0;
+  }
+  .inline {
+    grid-template-columns: auto minmax(0, 1fr);
+    align-items: baseline;
+    gap: 8px;
+  }
+  .mono {
+    font-family: var(--font-mono);
+    font-size: var(--fs-dense);
   }
   label {
     color: var(--text-2);

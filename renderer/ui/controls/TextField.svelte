@@ -12,6 +12,8 @@
     /** In UTF-16 code units. */
     readonly maxLength?: number;
     readonly isLabelHidden?: boolean;
+    /** Places the label before the input, whose width is then `--field-width` if that is set. */
+    readonly isInline?: boolean;
     readonly isMono?: boolean;
     readonly disabled?: boolean;
     readonly size?: 'normal' | 'header';
@@ -29,6 +31,7 @@
     placeholder,
     maxLength,
     isLabelHidden = false,
+    isInline = false,
     isMono = false,
     disabled = false,
     size = 'normal',
@@ -58,7 +61,7 @@
   }
 </script>
 
-<div class="text-field">
+<div class={['text-field', { inline: isInline }]}>
   {#if !isLabelHidden}
     <label for={id}>{label}</label>
   {/if}
@@ -96,6 +99,16 @@
     flex-direction: column;
     gap: 4px;
     min-width: 0;
+  }
+  .inline {
+    flex-direction: row;
+    align-items: center;
+    gap: 8px;
+    white-space: nowrap;
+  }
+  .inline .box {
+    flex: auto;
+    width: var(--field-width, 0);
   }
   label {
     color: var(--text-2);

@@ -59,15 +59,19 @@ export class ProcessCard {
     await expect(this.region.locator('[aria-busy]')).toHaveCount(0);
   }
 
-  /** The button that names the next record, and shows its fields. */
+  /** The button that names the next record, and opens the editor. */
   get nextRecord(): Locator {
-    return this.region.getByTitle('Edit the key and the value');
+    return this.region.getByTitle('Edit the records');
   }
 
-  /** Fills in a field of the next record, and hides the fields again. */
-  async editRecord(field: 'Key' | 'Value', text: string): Promise<void> {
+  get editor(): Locator {
+    return this.#page.getByRole('dialog', { name: `Records of Producer ${this.id}` });
+  }
+
+  /** Fills in a field of the editor, and closes it again. */
+  async editRecord(field: 'Key' | 'Value' | 'Records per Send', text: string): Promise<void> {
     await this.nextRecord.click();
-    await this.region.getByLabel(field, { exact: true }).fill(text);
+    await this.editor.getByLabel(field, { exact: true }).fill(text);
     await this.nextRecord.click();
   }
 
@@ -238,10 +242,7 @@ export class LabPage {
     }
     const card = await this.#waitUntilRunning(this.selectedClient);
     if (key !== undefined) await card.editRecord('Key', key);
-    if (recordCount !== undefined) {
-      await this.showOptions();
-      await card.region.getByLabel('Count', { exact: true }).fill(String(recordCount));
-    }
+    if (recordCount !== undefined) await card.editRecord('Records per Send', String(recordCount));
     return card;
   }
 

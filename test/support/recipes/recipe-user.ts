@@ -8,7 +8,6 @@ import {
 } from '../../../renderer/features/sandbox/next/sandbox-action.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../renderer/features/sandbox/producer/producer-form.ts';
-import { getDefaultRecords } from '../../../renderer/features/sandbox/producer/record-draft.ts';
 import { formatAction, formatProgress } from '../../../renderer/features/sandbox/recipes/format-progress.ts';
 import type { RecipeProgress } from '../../../renderer/features/sandbox/recipes/recipe-progress.ts';
 import {
@@ -127,11 +126,13 @@ export class RecipeUser {
       offers.push([`${name} ${JSON.stringify(input).slice(0, 60)}`, () => lab.press(name, input)]);
     if (processes.find(({ id }) => id === producer.id)?.availableCommands.includes('send'))
       for (const count of EDITED_COUNTS)
-        offer('producers.send', {
-          count,
-          process: producer.id,
-          template: getDefaultRecords(producer).template,
-        });
+        offers.push([
+          `send ${count}`,
+          async () => {
+            await lab.press('producers.setRecords', { process: producer.id, count });
+            await lab.press('producers.send', { process: producer.id });
+          },
+        ]);
     for (const { frame, phase } of waiting) offer('faults.release', { frame, phase, outcome: 'dropped' });
     for (const { nodeId, state } of brokers.length > 1 ? brokers : [])
       for (const name of state === 'running' ? (['crash', 'pause'] as const) : (['start'] as const))
@@ -170,7 +171,7 @@ export class RecipeUser {
       ...(canSend ? (['startAuto', 'flush'] as const) : []),
       ...(state === 'dead' ? (['dismiss'] as const) : []),
     ];
-    const input = { process: id, perSecond: 1, ...getDefaultRecords(process) };
+    const input = { process: id };
     return [
       ...names.map((name) => this.#toOffer({ name, process })),
       // A stepped flush waits for its messages.

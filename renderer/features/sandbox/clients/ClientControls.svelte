@@ -1,6 +1,9 @@
 <script lang="ts">
   /** The buttons on a client's card: its main actions or, on an open card, all of them. A dead client has only those that apply. */
   import Pencil from '@lucide/svelte/icons/pencil';
+  import { formatRecordName } from '#core/format/record-content.ts';
+  import { DEFAULT_TEMPLATE, fillPlaceholders } from '#core/lab-api/record-template.ts';
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import type { SystemClient } from '#core/lab-api/views/system-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { CardSize } from '../../../drawings/system/system-focus.ts';
@@ -9,8 +12,6 @@
   import Omitted from '../../../ui/Omitted.svelte';
   import type { ProcessAction } from '../../processes/lab-store.svelte.ts';
   import CommandButton from '../../processes/process/CommandButton.svelte';
-  import RecordFields from '../producer/RecordFields.svelte';
-  import { formatNextRecord, parseDraft } from '../producer/record-draft.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ClientOptions from './ClientOptions.svelte';
   import { findCardHint } from './card-hint.ts';
@@ -21,12 +22,10 @@
   const { t } = useText();
   const isOpen = $derived(size === 'open');
   const hasAllButtons = $derived(isOpen || size === 'buttons');
-  const isEditing = $derived(isOpen && sandbox.editing.has(client.id));
+  const isEditing = $derived(sandbox.recordsEditor?.processId === client.id);
   const process = $derived(labStore.findProcess(client.id));
-  const draft = $derived(
-    process?.role === 'producer' && process.state !== 'dead' ? sandbox.getDraft(process) : undefined,
-  );
-  const records = $derived(draft && parseDraft(draft));
+  const producer = $derived(process?.role === 'producer' && process.state !== 'dead' ? process : undefined);
+  const isAtEnd = $derived(producer?.list?.isAtEnd === true);
   // The options of an external program stay open for its next run.
   const optionsKey = $derived(process ? client.id : client.clientId);
   const isExpanded = $derived(isOpen && sandbox.expanded.has(optionsKey));
@@ -61,17 +60,21 @@
 
   function send(): void {
     sandbox.selectClient(client);
-    if (process) void sandbox.sendDraft(process, 'producers.send');
+    if (process) void sandbox.useRecords(process, isAtEnd ? 'producers.rewindList' : 'producers.send');
+  }
+
+  /** In the past, only the number of a list's record is known. */
+  function formatNextRecord({ list, lastRecord: last, settings }: ProcessView): string {
+    if (list) return list.nextLabel ?? `#${list.position + 1}`;
+    if (last === undefined) return '…';
+    const { key, value } = settings.template ?? DEFAULT_TEMPLATE;
+    const fill = (text: string | null) => text && fillPlaceholders(text, { ...last, number: last.number + 1 });
+    return formatRecordName({ key: fill(key), value: fill(value) });
   }
 
   /** Selects this client so that the diagram draws its requests, unless the action is a signal, which causes no request. */
   function selectSender(action: ProcessAction): void {
     if (size === 'buttons' && !['pause', 'resume', 'kill'].includes(action)) sandbox.selectClient(client);
-  }
-
-  function toggleFields(): void {
-    sandbox.editing[isEditing ? 'delete' : 'add'](client.id);
-    if (!isOpen) sandbox.pinClient(client);
   }
 
   function toggleOptions(): void {
@@ -124,34 +127,37 @@
 {/snippet}
 
 <div class="controls" onfocusin={({ target }) => (focused = target as HTMLElement)}>
-  {#if draft || (process && !hasAllButtons)}
+  {#if producer || (process && !hasAllButtons)}
     <div class="row">
-      {#if draft}
+      {#if producer}
         <Button
           size="small"
           name="send-{client.id}"
-          isRepeatable
-          disabled={cursor.isPast ||
-            !isManual ||
-            !process?.availableCommands.includes('send') ||
-            typeof records === 'string'}
+          isRepeatable={!isAtEnd}
+          title={isAtEnd ? t('compose.rewindHint') : undefined}
+          disabled={cursor.isPast || !isManual || !producer.availableCommands.includes('send')}
           onclick={send}
-          >{t('process.send')}</Button
+          >{t(isAtEnd ? 'compose.rewind' : 'process.send')}</Button
         >
       {/if}
-      {#if draft && hasAllButtons}
+      {#if producer && hasAllButtons}
+        {@const { recordsPerTransaction, list } = producer.settings}
+        {@const remaining = (list?.count ?? Infinity) - (producer.list?.position ?? 0)}
         <button
           type="button"
           class="record"
           title={t('compose.edit')}
           aria-expanded={isEditing}
-          onclick={toggleFields}
+          disabled={cursor.isPast}
+          onclick={() => (isEditing ? sandbox.closeRecords() : void sandbox.editRecords(client.id))}
         >
-          {t('compose.next')}
-          <code class="truncate"
-            >{process?.lastRecord ? formatNextRecord(draft, process.lastRecord) : '…'}</code
-          >
-          <Omitted count={typeof records === 'object' ? records.count - 1 : 0} />
+          {#if isAtEnd}
+            {t('compose.atEnd')}
+          {:else}
+            {t('compose.next')}
+            <code class="truncate">{formatNextRecord(producer)}</code>
+            <Omitted count={Math.min(recordsPerTransaction, remaining) - 1} />
+          {/if}
           <Pencil size={12} aria-hidden="true" />
         </button>
       {:else}
@@ -161,7 +167,7 @@
   {/if}
   {#if hasAllButtons && !isDead}
     <div class="row">
-      {#if isTransactional || !draft}
+      {#if isTransactional || !producer}
         {@render command('commit', isManual && undefined)}
       {:else}
         {@render command('flush', process?.availableCommands.includes('send'), t('compose.flushHint'))}
@@ -177,15 +183,10 @@
     <div class="row lifecycle">{@render lifecycle()}</div>
   {/if}
   {#if isOpen}
-    {#if process && draft && isEditing}
-      <RecordFields {process} />
-    {/if}
     {#if isExpanded}
       <ClientOptions {client} />
     {/if}
-    {#if typeof records === 'string'}
-      <p class="error">{t(`compose.note.${records}`)}</p>
-    {:else if hint}
+    {#if hint}
       <p class={hint.tone} aria-live={hint.tone === 'error' ? 'polite' : 'off'} data-hint={hint.name}>
         {t(`hint.${hint.name}`, hint.params)}
       </p>
@@ -223,7 +224,10 @@
     font-size: var(--fs-dense);
     white-space: nowrap;
   }
-  .record:hover {
+  .record:disabled {
+    cursor: default;
+  }
+  .record:hover:enabled {
     background: var(--bg-3);
   }
   .record :global(svg) {

@@ -67,7 +67,8 @@ export class NextStore {
     // The card explains a call that ends with its process.
     if (action.name === 'commit' || action.name === 'abort')
       return this.#labWindow.runProcessAction(action.process.id, action.name);
-    return stepping.show(performAction(session.call.bind(session), action));
+    const saved = 'process' in action ? this.#sandbox.saveRecords(action.process.id) : Promise.resolve();
+    return stepping.show(saved.then(() => performAction(session.call.bind(session), action)));
   }
 }
 

@@ -3,7 +3,6 @@ import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
-import { getDefaultRecords } from '../producer/record-draft.ts';
 
 /** A function that calls the lab. */
 export type CallLab = <Name extends CallName>(name: Name, input: InputOf<Name>) => Promise<OutputOf<Name>>;
@@ -43,7 +42,7 @@ export function getControlName(action: SandboxAction): string {
 }
 
 /**
- * Performs an action. A Send ignores the card's draft. A stepped commit or abort resolves only when its response has been delivered.
+ * Performs an action. A stepped commit or abort resolves only when its response has been delivered.
  * @throws {LabError} If the lab rejects the call.
  */
 export function performAction(call: CallLab, action: SandboxAction): Promise<unknown> {
@@ -55,10 +54,6 @@ export function performAction(call: CallLab, action: SandboxAction): Promise<unk
     return action.name === 'startBrokers' ? call('broker.start', null) : call('faults.add', HOLD_REPLICATION);
   const { id: processId, clientId, settings } = action.process;
   switch (action.name) {
-    case 'send':
-      return call('producers.send', { process: processId, ...getDefaultRecords(action.process) });
-    case 'sendTombstone':
-      return sendTombstone(call, processId, getDefaultRecords(action.process).template.key);
     case 'loseResponse':
     case 'loseRequest':
       return call('faults.add', { match: { api: 'Produce', clientId }, action: { kind: action.name } });
@@ -84,13 +79,4 @@ export function actOnMessage(
 ): Promise<unknown> {
   if (action === 'timeOut') return call('faults.timeOut', { frame });
   return call('faults.release', { frame, phase, outcome: action === 'lose' ? 'dropped' : 'released' });
-}
-
-/** Sends one record with a null value. */
-export function sendTombstone(call: CallLab, processId: string, key: string | null): Promise<unknown> {
-  return call('producers.send', {
-    process: processId,
-    count: 1,
-    template: { key, value: null, headers: [] },
-  });
 }

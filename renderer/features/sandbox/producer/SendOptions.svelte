@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A producer's headers, record count, auto mode and tombstones, and the calls that Send and Commit normally make for the user. */
+  /** A producer's auto mode and tombstones, and the calls that Send and Commit normally make for the user. */
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -7,50 +7,46 @@
   import TextField from '../../../ui/controls/TextField.svelte';
   import CommandButton from '../../processes/process/CommandButton.svelte';
   import { useSandbox } from '../sandbox-store.svelte.ts';
-  import { parseDraft } from './record-draft.ts';
+
+  const RATE = { min: 0.1, max: 100 };
 
   const { process }: { readonly process: ProcessView } = $props();
   const labWindow = useLabWindow();
   const sandbox = useSandbox();
   const { t } = useText();
-  const draft = $derived(sandbox.getDraft(process));
+  const storedRate = $derived(process.settings.transactionsPerSecond || process.settings.autoRate || 1);
+  let rate = $derived(String(storedRate));
+  const isRateValid = $derived(Number(rate) >= RATE.min && Number(rate) <= RATE.max);
   const isTransactional = $derived(process.settings.transactionalId !== null);
   const isAuto = $derived(process.settings.transactionsPerSecond > 0);
 
   function toggleAuto(): void {
     if (isAuto)
       void labWindow.attempt(() => labWindow.session.call('producers.stopAuto', { process: process.id }));
-    else void sandbox.sendDraft(process, 'producers.startAuto');
+    else void sandbox.useRecords(process, 'producers.startAuto');
+  }
+
+  function storeRate(): void {
+    const input = { process: process.id, perSecond: Number(rate) };
+    if (isRateValid) void labWindow.attempt(() => labWindow.session.call('producers.setRecords', input));
+  }
+
+  function sendTombstone(): void {
+    sandbox.selectClient(process);
+    void sandbox.useRecords(process, 'producers.sendTombstone');
   }
 </script>
 
-{#snippet field(name: 'headers' | 'count' | 'rate', placeholder = '')}
-  <TextField
-    label={t(`compose.${name}`)}
-    isLabelHidden
-    isMono
-    size="header"
-    {placeholder}
-    bind:value={draft[name]}
-  />
-{/snippet}
-
-<fieldset disabled={labWindow.cursor.isPast} onchange={() => sandbox.updateAuto(process)}>
-  <span>{t('compose.headers')}</span>
-  <div class="wide">{@render field('headers', 'key=value, …')}</div>
-  <span>{t('compose.count')}</span>
-  {@render field('count')}
-  <span>{t('compose.recordsPerSend')}</span>
-  <Button
-    size="small"
-    isPressed={isAuto}
-    disabled={!isAuto && typeof parseDraft(draft) === 'string'}
-    onclick={toggleAuto}
+<fieldset disabled={labWindow.cursor.isPast} onchange={storeRate}>
+  <Button size="small" isPressed={isAuto} disabled={!isAuto && !isRateValid} onclick={toggleAuto}
     >{t('compose.auto')}</Button
   >
-  {@render field('rate')}
+  <TextField label={t('compose.rate')} isLabelHidden isMono size="header" bind:value={rate} />
   <span>{t(isTransactional ? 'compose.transactionsPerSecond' : 'compose.sendsPerSecond')}</span>
 </fieldset>
+{#if !isRateValid && rate !== String(storedRate)}
+  <p role="alert">{t('compose.invalidRate')}</p>
+{/if}
 <div class="button-row">
   {#if isTransactional && isAuto}
     <CommandButton {process} action="killInTransaction" isEnabled={process.state === 'running'} />
@@ -67,9 +63,9 @@
     <Button
       size="small"
       name="sendTombstone-{process.id}"
-      title={t('compose.tombstoneHint', { placeholder: '{n}' })}
-      disabled={labWindow.cursor.isPast || draft.isKeyNull || !process.availableCommands.includes('send')}
-      onclick={() => void sandbox.sendTombstone(process)}
+      title={t('compose.tombstoneHint')}
+      disabled={labWindow.cursor.isPast || process.settings.template?.key === null || !process.availableCommands.includes('send')}
+      onclick={sendTombstone}
       >{t('compose.tombstone')}</Button
     >
   {/if}
@@ -86,7 +82,7 @@
     padding: 0;
     border: 0;
   }
-  .wide {
-    grid-column: span 2;
+  p {
+    color: var(--status-aborted);
   }
 </style>

@@ -1,6 +1,7 @@
 /** Starts and ends one run of a recipe, and reads its progress. It uses only the lab's calls, so it also runs without a window. */
 import { findFreeName } from '#core/base/free-name.ts';
 import { isSameProducer } from '#core/base/same-producer.ts';
+import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
@@ -11,6 +12,7 @@ import type { Recipe } from './recipes.ts';
 
 /** The number of offsets of each partition from which the progress is derived. */
 const RECORDS_MAX = 200;
+const RECORD_SETTINGS: readonly string[] = ['template', 'list', 'recordTopics', 'recordsPerTransaction', 'autoRate'] satisfies (keyof ProducerSettings)[];
 
 /** A recipe, with its clients as they were started. */
 export interface RecipeRun extends Pick<RecipeState, 'process' | 'producer'> {
@@ -106,6 +108,7 @@ export async function readProgress(call: CallLab, run: RecipeRun): Promise<Recip
   if (process?.id !== id || producer === undefined) return miss('removed');
   if (!hasSameSettings(process, run.process) || !hasSameSettings(producer, run.producer))
     return miss('changed');
+  if (!hasSuitableRecords(recipe, process) || !hasSuitableRecords(recipe, producer)) return miss('changed');
   if (brokers.length > 0 && brokers.every(({ state }) => state !== 'running')) return startBrokers(brokers);
   if (await hasTopicChanged(call, run, lanes.value.length)) return miss('changed');
   if (recipe.readsLog && lanes.value.some(({ logEndOffset }) => logEndOffset > RECORDS_MAX))
@@ -163,8 +166,16 @@ function listInstances(processes: readonly ProcessView[], own: ProcessView): rea
   );
 }
 
+/** The user can follow a recipe with other records. */
 function hasSameSettings(a: ProcessView, b: ProcessView): boolean {
-  return JSON.stringify(a.settings) === JSON.stringify(b.settings);
+  const omitRecords = (name: string, value: unknown) => (RECORD_SETTINGS.includes(name) ? undefined : value);
+  return JSON.stringify(a.settings, omitRecords) === JSON.stringify(b.settings, omitRecords);
+}
+
+/** Returns whether a producer's records go to the recipe's topic, with the recipe's key if it depends on one. */
+function hasSuitableRecords({ template }: Recipe, { settings }: ProcessView): boolean {
+  if (listNamedTopics(settings).some((topic) => topic !== settings.topic)) return false;
+  return settings.template?.partition === undefined && (template === undefined || template.key === settings.template?.key);
 }
 
 function listRules({ rules }: FaultsView, clients: readonly ProcessView[]): FaultsView['rules'] {

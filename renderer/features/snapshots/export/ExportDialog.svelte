@@ -156,6 +156,9 @@
         <p class="description"><b>{t('export.description')}:</b> {snapshots.description}</p>
       {/if}
       <TopicList />
+      {#if plan?.unsentRecordCount && format === 'fence' && !snapshots.isRedacted}
+        <b>{t('export.unsentRecords', { count: plan.unsentRecordCount })}</b>
+      {/if}
       {#if cursor.isPast}
         <b>{t(source.isLive ? 'export.rewound' : 'export.wholeRun')}</b>
       {/if}

@@ -3,6 +3,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { layoutSlide } from '../../../drawings/system/slide-layout.ts';
   import Scaled from '../../../ui/Scaled.svelte';
+  import RecordsPanel from '../../sandbox/records/RecordsPanel.svelte';
   import SandboxSystem from '../../sandbox/SandboxSystem.svelte';
 
   const { system, lanes } = useLabWindow().labStore;
@@ -10,4 +11,5 @@
 
 {#if system.value}
   <Scaled {...layoutSlide(system.value, lanes.value, true).size}><SandboxSystem isSlide /></Scaled>
+  <RecordsPanel --records-left="max(30%, 100% - 48.25rem)" />
 {/if}

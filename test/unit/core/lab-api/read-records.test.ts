@@ -138,7 +138,7 @@ describe('editing a stored list', () => {
   test('gives pasted JSON lines back as they were', () => {
     const text = ORDERS.join('\n');
     const { records, reading } = readRecords(text, { keyField: 'orderId' });
-    expect(formatRecords(records, reading)).toEqual({ text, reading });
+    expect(formatRecords(records, reading)).toMatchObject({ text, reading });
   });
 
   test('gives a text that has exactly its records', () => {

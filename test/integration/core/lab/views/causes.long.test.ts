@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { layoutLane } from '../../../../../renderer/drawings/lane/lane-layout.ts';
 import { describeCauses } from '../../../../../renderer/drawings/system/cause-labels.ts';
-import { getDefaultRecords } from '../../../../../renderer/features/sandbox/producer/record-draft.ts';
 import { RECIPES, type Recipe } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
@@ -44,7 +43,7 @@ async function follow(id: Recipe['id'], version: 1 | 2 = 2) {
   const result = await read();
   const inBroker = result.system.causes?.filter(({ kind }) => /ProducerState|lateEnd/i.test(kind));
   expect((await lab.calls['diagrams.system']({}))?.causes).toEqual(inBroker);
-  await lab.press('producers.send', { process: process.id, ...getDefaultRecords(process) });
+  await lab.press('producers.send', { process: process.id });
   await lab.think(1_000);
   for (const { system, shown } of [...steps, result]) expect((await read(system.seq)).shown).toEqual(shown);
   return { lab, steps, ...result, afterSend: (await read()).shown };
@@ -91,7 +90,7 @@ it('drops the explanation of a duplicate when another producer writes to the top
   );
   await lab.think(1_000);
   expect((await lab.calls['diagrams.system']({}))?.causes).toHaveLength(1);
-  await lab.press('producers.send', { process: other.id, ...getDefaultRecords(other) });
+  await lab.press('producers.send', { process: other.id });
   await lab.think(1_000);
   expect((await lab.calls['diagrams.system']({}))?.causes).toEqual([]);
 });

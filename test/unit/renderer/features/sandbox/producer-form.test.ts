@@ -9,7 +9,7 @@ import {
   toForm,
   toSettings,
 } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
-import { createDraft, parseDraft } from '../../../../../renderer/features/sandbox/producer/record-draft.ts';
+import { parsePattern, toPatternForm } from '../../../../../renderer/features/sandbox/records/pattern-form.ts';
 
 it.each([
   [{}, 'idempotent'],
@@ -53,24 +53,14 @@ it.each(Object.values(GUARANTEES))('pasted properties override %j, until a contr
 });
 
 it('distinguishes a null key from an empty one, and names an invalid field', () => {
-  const draft = { ...createDraft(DEFAULT_SETTINGS), key: '', headers: 'a=1=2, a=' };
-  expect(parseDraft(draft)).toMatchObject({
-    template: {
-      key: '',
-      headers: [
-        { key: 'a', value: '1=2' },
-        { key: 'a', value: '' },
-      ],
-    },
+  const form = { ...toPatternForm(), key: '', headers: 'a=1=2, a=' };
+  expect(parsePattern(form)).toMatchObject({
+    key: '',
+    headers: [
+      { key: 'a', value: '1=2' },
+      { key: 'a', value: '' },
+    ],
   });
-  expect(parseDraft({ ...draft, isKeyNull: true })).toMatchObject({ template: { key: null } });
-  for (const field of ['count', 'headers', 'rate'])
-    expect(parseDraft({ ...draft, [field]: '0' })).toBe(field);
-});
-
-it('records that the user chose a name, and keeps that when the producer is configured', () => {
-  const form = toForm(DEFAULT_SETTINGS, 'tx');
-  expect(toSettings(form, DEFAULT_SETTINGS).hasOwnName).toBeUndefined();
-  const named = toSettings({ ...form, name: 'order-svc-pod-7f9c' }, DEFAULT_SETTINGS);
-  expect(toSettings(toForm(named, 'tx'), named).hasOwnName).toBe(true);
+  expect(parsePattern({ ...form, isKeyNull: true, partition: '0' })).toMatchObject({ key: null, partition: 0 });
+  for (const field of ['headers', 'partition']) expect(parsePattern({ ...form, [field]: '-1' })).toBe(field);
 });

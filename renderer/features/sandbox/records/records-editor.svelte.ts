@@ -1,0 +1,187 @@
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { describeError, type Message, MessageError } from '#core/base/message.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { formatRecords } from '#core/lab-api/records/format-records.ts';
+import { formatListLine, type ListSetting } from '#core/lab-api/records/list-setting.ts';
+import { type ReadResult, readRecords, requireListSize } from '#core/lab-api/records/read-records.ts';
+import { LIST_RECORDS_MAX, type ListReading, type ListRecord } from '#core/lab-api/records/record-list.ts';
+import { recordMessage } from '#core/lab-api/records/record-messages.ts';
+import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { uploadFile } from '../../snapshots/file-transfer.ts';
+import { parseInteger } from '../parse-fields.ts';
+import { type PatternForm, parsePattern, toPatternForm } from './pattern-form.ts';
+
+/** The pause in typing after which an edit is read and stored. */
+const TYPING_PAUSE_MS = 400;
+const RECORD_COUNT_MAX = 1000;
+/** A longer text, in UTF-16 code units, would make a text field slow. */
+export const EDITABLE_LENGTH_MAX = 65_536;
+
+export type RecordsMode = 'pattern' | 'list';
+type OwnRecords = InputOf<'producers.setRecords'>['records'];
+
+/** The fields of the open editor of a producer's records. Every valid edit is stored in the lab, which owns the records. */
+export class RecordsEditor {
+  readonly processId: string;
+  mode: RecordsMode;
+  pattern: PatternForm;
+  /** The number of records that each Send takes, as typed. */
+  count: string;
+  /** The topic of the records that name none, if it is not the producer's own. */
+  topic: string | undefined;
+  text = $state('');
+  fileName = $state('');
+  /** The user's choices of how `text` is read. */
+  choices: Partial<ListReading> = $state.raw({});
+  /** How `text` was last read. */
+  reading: Omit<ReadResult, 'records'> | undefined = $state.raw();
+  /** The list that the lab last accepted, without `topic`. */
+  records: readonly ListRecord[] = $state.raw([]);
+  /** Why the last edit was not stored, or the last file not opened. */
+  problem: Message | undefined = $state.raw();
+  /** Whether the stored list has yet to arrive. */
+  isLoading = $state(false);
+  isSaving = $state(false);
+  readonly #labWindow: LabWindow;
+  readonly #unsaved = new Set<'records' | 'count'>();
+  #queue: Promise<unknown>;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The position in `records`, which outlasts a switch to the pattern. */
+  #position = 0;
+
+  constructor(labWindow: LabWindow, { id, settings }: ProcessView) {
+    this.#labWindow = labWindow;
+    this.processId = id;
+    this.mode = $state(settings.list ? 'list' : 'pattern');
+    this.pattern = $state(toPatternForm(settings.template));
+    this.count = $state(String(settings.recordsPerTransaction));
+    this.topic = $state(settings.template?.topic);
+    this.#queue = settings.list ? this.#load(settings.list) : Promise.resolve();
+  }
+
+  /** Applies typing. While the producer sends by itself, half a word must not be sent, so the edit waits for `commit`. */
+  type(changes: Partial<Pick<RecordsEditor, 'pattern' | 'text' | 'choices' | 'count'>>): void {
+    if (changes.text?.trim() === '') this.#forgetSource();
+    Object.assign(this, changes);
+    this.#unsaved.add('count' in changes ? 'count' : 'records');
+    clearTimeout(this.#timer);
+    const isAuto = this.#labWindow.labStore.autoProducers.some(({ id }) => id === this.processId);
+    this.#timer = setTimeout(() => isAuto || void this.commit(), TYPING_PAUSE_MS);
+  }
+
+  /** Applies a choice, and stores it at once. */
+  choose(changes: Partial<Pick<RecordsEditor, 'mode' | 'pattern' | 'text' | 'choices' | 'topic'>>): void {
+    Object.assign(this, changes);
+    this.#unsaved.add('records');
+    this.save().catch(() => undefined);
+  }
+
+  /** Replaces the list with another text, to which the earlier choices do not apply. */
+  replaceText(text: string, fileName = ''): void {
+    this.#forgetSource();
+    this.fileName = fileName;
+    this.choose({ mode: 'list', text });
+  }
+
+  /** Replaces the list with a file's. */
+  async openFile(file: File): Promise<void> {
+    try {
+      requireListSize(file.size);
+      const text = decodeUserText(new Uint8Array(await file.arrayBuffer()), file.name);
+      if (text.trim() === '') throw new MessageError(recordMessage('records.none'));
+      this.replaceText(text, file.name);
+    } catch (error) {
+      const reason = isDiskError(error) ? describeDiskError(error) : describeError(error);
+      this.problem = recordMessage('records.inFile', { name: file.name, reason });
+    }
+  }
+
+  /** Stores what has just been typed. A failure appears in `problem`. */
+  async commit(): Promise<void> {
+    if (this.#timer !== undefined) await this.save().catch(() => undefined);
+  }
+
+  /** Resolves when the lab has every edit. @throws {LabError} If one is invalid. The lab then keeps the records that it had. */
+  save(): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    const saved = this.#queue.then(() => this.#store());
+    this.#queue = saved.catch(() => undefined);
+    return saved;
+  }
+
+  #forgetSource(): void {
+    this.fileName = '';
+    this.choices = {};
+    this.reading = undefined;
+  }
+
+  async #load({ count, reading: original, name }: ListSetting): Promise<void> {
+    const { session } = this.#labWindow;
+    this.isLoading = true;
+    try {
+      const all: ListRecord[] = [];
+      for (let from = -1; from < all.length && all.length < count; ) {
+        from = all.length;
+        all.push(...(await session.call('producers.readList', { process: this.processId, from, count: LIST_RECORDS_MAX })));
+      }
+      if (all.every(({ topic }) => topic === all[0]?.topic)) this.topic = all[0]?.topic;
+      this.records = this.topic === undefined ? all : all.map(({ topic: _, ...record }) => record);
+      if (this.text !== '') return;
+      const { text, reading, keyFields } = formatRecords(this.records, original);
+      Object.assign(this, { text, fileName: name, choices: reading, reading: { reading, keyFields } });
+    } catch (error) {
+      this.problem = describeError(error);
+    } finally {
+      this.isLoading = false;
+    }
+  }
+
+  async #store(): Promise<void> {
+    const parts = [...this.#unsaved];
+    if (parts.length === 0) return;
+    const { session, labStore } = this.#labWindow;
+    this.#unsaved.clear();
+    this.isSaving = true;
+    this.#position = labStore.findProcess(this.processId)?.list?.position ?? this.#position;
+    try {
+      const count = parts.includes('count') ? parseInteger(this.count, 1, RECORD_COUNT_MAX) : undefined;
+      if (count === null) throw new MessageError(recordMessage('records.field.count', { max: RECORD_COUNT_MAX }));
+      const set = (records?: OwnRecords) => session.call('producers.setRecords', { process: this.processId, records, count });
+      if (!parts.includes('records')) await set();
+      else if (this.mode === 'pattern') await set(this.#readPattern());
+      else if (this.text.trim() === '') await set();
+      else await this.#storeList(set);
+      this.problem = undefined;
+      await labStore.reloadClients();
+    } catch (error) {
+      for (const part of parts) this.#unsaved.add(part);
+      this.problem = describeError(error);
+      throw labError('WINDOW', this.problem);
+    } finally {
+      this.isSaving = false;
+    }
+  }
+
+  #readPattern(): OwnRecords {
+    const template = parsePattern(this.pattern);
+    if (typeof template === 'string') throw new MessageError(recordMessage(`records.field.${template}`));
+    return { template: { ...template, topic: this.topic } };
+  }
+
+  async #storeList(set: (records: OwnRecords) => Promise<unknown>): Promise<void> {
+    const { fileName: name, topic } = this;
+    const { records, reading, keyFields } = readRecords(this.text, { ...this.choices, fileName: name });
+    this.reading = { reading, keyFields };
+    const lines = records.map((record) => formatListLine({ ...record, topic: record.topic ?? topic }));
+    const upload = await uploadFile(this.#labWindow.session, new File(lines, 'records.ndjson'), () => undefined);
+    // Only a list that still starts with the sent values continues, so that no record is skipped.
+    const toValues = (list: readonly ListRecord[]) => JSON.stringify(list.slice(0, this.#position).map(({ value }) => value));
+    const position = toValues(records) === toValues(this.records) ? this.#position : 0;
+    await set({ upload, name, reading, position });
+    this.records = records;
+  }
+}

@@ -1,0 +1,60 @@
+import { expect, type Locator } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage, ProcessCard } from './pages/lab-page.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const ORDERS = Array.from(
+  { length: 20 },
+  (_, index) => `{"orderId":"ORD-${1001 + index}","customer":"<b>김서연</b>","amount":9007199254740993}`,
+);
+
+/** Pastes without the system's clipboard, which the tests would share. */
+async function paste(field: Locator, text: string): Promise<void> {
+  await field.evaluate((element, data) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', data);
+    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, text);
+}
+
+test('a pasted list gives the right next order after a second instance, a reload and an edit', async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const [a, b] = [await ui.addProducer(), new ProcessCard(page, 'B')];
+  const findCell = (name: RegExp) => page.getByRole('gridcell', { name }).and(page.locator(':not(td)'));
+  await a.nextRecord.click();
+  await a.editor.getByRole('radio', { name: 'List' }).click();
+  await paste(a.editor.getByLabel('Text of the list'), ORDERS.join('\n'));
+  await expect(a.editor.getByRole('status')).toHaveText('20 records');
+  await a.editor.getByLabel('Key', { exact: true }).click();
+  await page.getByRole('option', { name: 'orderId' }).click();
+  await expect(a.editor.getByRole('row', { name: /^next ORD-1001/ })).toContainText(String(ORDERS[0]));
+  await expectNoViolations(page, 'the editor of a list');
+
+  await a.press('Send');
+  await expect(findCell(/ORD-1001/)).toBeVisible();
+  await a.press('Commit');
+  await a.press('Send');
+  await expect(a.nextRecord).toHaveText('next ORD-1003');
+  await a.press('Second instance');
+  await b.expectState('running');
+  await ui.selectClient('B');
+  await expect(b.nextRecord, 'the second order was not committed').toHaveText('next ORD-1002');
+  await page.reload();
+  await expect(b.nextRecord).toHaveText('next ORD-1002');
+
+  await b.nextRecord.click();
+  const text = b.editor.getByLabel('Text of the list');
+  await expect(text).toHaveValue(ORDERS.join('\n'));
+  await text.fill(`${ORDERS[0]}\n{"orderId":`);
+  await expect(b.editor.getByRole('alert')).toContainText('Line 2');
+  await expect(b.nextRecord).toHaveText('next ORD-1002');
+  await text.fill(`${ORDERS[0]}\n{"orderId":"ORD-7"}`);
+  await b.press('Send');
+  await expect(findCell(/ORD-7/)).toBeVisible();
+  await b.press('Start again');
+  await expect(b.nextRecord).toHaveText('next ORD-1001');
+});
