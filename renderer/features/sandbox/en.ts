@@ -65,7 +65,8 @@ export const sandboxEn = {
   'compose.sendsPerSecond': 'sends per second',
   'compose.transactionsPerSecond': 'transactions per second',
   'compose.tombstone': 'Send tombstone',
-  'compose.tombstoneHint': 'Sends the key of the last record with a null value, which deletes the key in a compacted topic.',
+  'compose.tombstoneHint':
+    'Sends the key of the last record with a null value, which deletes the key in a compacted topic.',
   'compose.flushHint': 'Sends buffered batches now, without waiting for linger.ms',
   'compose.placeholderHint':
     '{placeholder} is the record’s number. {letter} is a letter that differs for each producer of a topic.',
@@ -85,8 +86,10 @@ export const sandboxEn = {
   'compose.listDropped':
     'The pattern has replaced the list of {count, plural, one {# record} other {# records}}. To keep the list, choose List before you close the editor.',
   'compose.text': 'Text of the list',
-  'compose.textHint': 'Paste JSON lines, a JSON array or one value per line, or drop a file here, such as a CSV table.',
-  'compose.tooLong': 'The text is too long to edit here, so only its start is shown. Paste or open another to replace it.',
+  'compose.textHint':
+    'Paste JSON lines, a JSON array or one value per line, or drop a file here, such as a CSV table.',
+  'compose.tooLong':
+    'The text is too long to edit here, so only its start is shown. Paste or open another to replace it.',
   'compose.openFile': 'Open a file…',
   'compose.recordCount': '{count, plural, one {# record} other {# records}}',
   'compose.form': 'Read as',

@@ -64,7 +64,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.sendsPerSecond': '회/초',
   'compose.transactionsPerSecond': '트랜잭션/초',
   'compose.tombstone': '툼스톤 전송',
-  'compose.tombstoneHint': '마지막 레코드의 키에 null 값을 담아 보냅니다. 컴팩션 토픽에서는 그 키가 삭제됩니다.',
+  'compose.tombstoneHint':
+    '마지막 레코드의 키에 null 값을 담아 보냅니다. 컴팩션 토픽에서는 그 키가 삭제됩니다.',
   'compose.flushHint': 'linger.ms를 기다리지 않고 대기 중인 배치를 보냅니다',
   'compose.placeholderHint':
     '{placeholder} 자리에는 레코드 번호가, {letter} 자리에는 같은 토픽의 프로듀서마다 다른 글자가 들어갑니다.',
@@ -81,10 +82,13 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.anyPartition': '자동',
   'compose.severalLines': '이 {count, number}줄은 값 하나로 전송됩니다.',
   'compose.asList': '레코드 목록으로 읽기',
-  'compose.listDropped': '레코드 {count, number}개짜리 목록 대신 패턴을 씁니다. 목록을 남기려면 편집기를 닫기 전에 목록을 다시 선택하세요.',
+  'compose.listDropped':
+    '레코드 {count, number}개짜리 목록 대신 패턴을 씁니다. 목록을 남기려면 편집기를 닫기 전에 목록을 다시 선택하세요.',
   'compose.text': '목록 내용',
-  'compose.textHint': 'JSON Lines나 JSON 배열, 또는 한 줄에 하나씩 쓴 값을 붙여 넣으세요. CSV 같은 파일을 끌어다 놓아도 됩니다.',
-  'compose.tooLong': '내용이 길어 앞부분만 표시하며 여기서는 편집할 수 없습니다. 바꾸려면 새 내용을 붙여 넣거나 파일을 여세요.',
+  'compose.textHint':
+    'JSON Lines나 JSON 배열, 또는 한 줄에 하나씩 쓴 값을 붙여 넣으세요. CSV 같은 파일을 끌어다 놓아도 됩니다.',
+  'compose.tooLong':
+    '내용이 길어 앞부분만 표시하며 여기서는 편집할 수 없습니다. 바꾸려면 새 내용을 붙여 넣거나 파일을 여세요.',
   'compose.openFile': '파일 열기…',
   'compose.recordCount': '레코드 {count, number}개',
   'compose.form': '읽는 방식',

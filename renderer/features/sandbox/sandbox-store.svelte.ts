@@ -230,7 +230,10 @@ export class SandboxStore {
   }
 
   /** Makes a call that depends on a producer's records, once the lab has what the user has typed. */
-  async useRecords({ id }: ProcessView, call: `producers.${'send' | 'sendTombstone' | 'startAuto' | 'rewindList'}`): Promise<void> {
+  async useRecords(
+    { id }: ProcessView,
+    call: `producers.${'send' | 'sendTombstone' | 'startAuto' | 'rewindList'}`,
+  ): Promise<void> {
     await this.#labWindow.attempt(async () => {
       await this.saveRecords(id);
       await this.#labWindow.session.call(call, { process: id });
@@ -262,7 +265,10 @@ export class SandboxStore {
     await this.#closing;
     if (!(await this.#labWindow.attempt(() => this.loadNames()))) return;
     this.producerDialog = process
-      ? { settings: (this.#labWindow.labStore.findProcess(process.id) ?? process).settings, processId: process.id }
+      ? {
+          settings: (this.#labWindow.labStore.findProcess(process.id) ?? process).settings,
+          processId: process.id,
+        }
       : { settings: this.suggestSettings() };
   }
 

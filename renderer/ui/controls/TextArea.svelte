@@ -17,7 +17,8 @@
     readonly keepsLines?: boolean;
   }
 
-  const { label, value, onInput, maxLength, isLabelHidden, isInline, isMono, keepsLines, ...rest }: Props = $props();
+  const { label, value, onInput, maxLength, isLabelHidden, isInline, isMono, keepsLines, ...rest }: Props =
+    $props();
   const id = $props.id();
 </script>
 

@@ -106,10 +106,6 @@
     gap: 8px;
     white-space: nowrap;
   }
-  .inline .box {
-    flex: auto;
-    width: var(--field-width, 0);
-  }
   label {
     color: var(--text-2);
     font-size: var(--fs-dense);
@@ -124,6 +120,10 @@
     border-radius: var(--r-2);
     background: var(--bg-well);
     color: var(--text-3);
+  }
+  .inline .box {
+    flex: auto;
+    width: var(--field-width, 0);
   }
   .header {
     height: 24px;

@@ -16,6 +16,8 @@
   import ClientOptions from './ClientOptions.svelte';
   import { findCardHint } from './card-hint.ts';
 
+  const LABEL_LENGTH_MAX = 16;
+
   const { client, size }: { readonly client: SystemClient; readonly size: CardSize } = $props();
   const { labStore, cursor, session } = useLabWindow();
   const sandbox = useSandbox();
@@ -63,12 +65,14 @@
     if (process) void sandbox.useRecords(process, isAtEnd ? 'producers.rewindList' : 'producers.send');
   }
 
-  /** In the past, only the number of a list's record is known. */
+  /** A list's record gets its number if its label is unknown, as in the past, or so long that others would read alike. */
   function formatNextRecord({ list, lastRecord: last, settings }: ProcessView): string {
-    if (list) return list.nextLabel ?? `#${list.position + 1}`;
+    const label = list?.nextLabel ?? '';
+    if (list) return label !== '' && label.length <= LABEL_LENGTH_MAX ? label : `#${list.position + 1} ${label}`;
     if (last === undefined) return '…';
     const { key, value } = settings.template ?? DEFAULT_TEMPLATE;
-    const fill = (text: string | null) => text && fillPlaceholders(text, { ...last, number: last.number + 1 });
+    const fill = (text: string | null) =>
+      text && fillPlaceholders(text, { ...last, number: last.number + 1 });
     return formatRecordName({ key: fill(key), value: fill(value) });
   }
 

@@ -64,7 +64,9 @@
       size="small"
       name="sendTombstone-{process.id}"
       title={t('compose.tombstoneHint')}
-      disabled={labWindow.cursor.isPast || process.settings.template?.key === null || !process.availableCommands.includes('send')}
+      disabled={labWindow.cursor.isPast ||
+        process.settings.template?.key === null ||
+        !process.availableCommands.includes('send')}
       onclick={sendTombstone}
       >{t('compose.tombstone')}</Button
     >

@@ -12,7 +12,13 @@ import type { Recipe } from './recipes.ts';
 
 /** The number of offsets of each partition from which the progress is derived. */
 const RECORDS_MAX = 200;
-const RECORD_SETTINGS: readonly string[] = ['template', 'list', 'recordTopics', 'recordsPerTransaction', 'autoRate'] satisfies (keyof ProducerSettings)[];
+const RECORD_SETTINGS: readonly string[] = [
+  'template',
+  'list',
+  'recordTopics',
+  'recordsPerTransaction',
+  'autoRate',
+] satisfies (keyof ProducerSettings)[];
 
 /** A recipe, with its clients as they were started. */
 export interface RecipeRun extends Pick<RecipeState, 'process' | 'producer'> {
@@ -175,7 +181,10 @@ function hasSameSettings(a: ProcessView, b: ProcessView): boolean {
 /** Returns whether a producer's records go to the recipe's topic, with the recipe's key if it depends on one. */
 function hasSuitableRecords({ template }: Recipe, { settings }: ProcessView): boolean {
   if (listNamedTopics(settings).some((topic) => topic !== settings.topic)) return false;
-  return settings.template?.partition === undefined && (template === undefined || template.key === settings.template?.key);
+  return (
+    settings.template?.partition === undefined &&
+    (template === undefined || template.key === settings.template?.key)
+  );
 }
 
 function listRules({ rules }: FaultsView, clients: readonly ProcessView[]): FaultsView['rules'] {

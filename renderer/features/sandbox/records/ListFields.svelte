@@ -103,7 +103,10 @@
         label={t('compose.key')}
         isInline
         isMono
-        options={[...new Set(['', ...keyFields])].map((value) => ({ value, label: value || t('compose.nullKey') }))}
+        options={[...new Set(['', ...keyFields])].map((value) => ({
+          value,
+          label: value || t('compose.nullKey'),
+        }))}
         value={choices.keyField ?? ''}
         onChange={(name) => editor.choose({ choices: { ...choices, keyField: name || undefined } })}
       />
@@ -114,7 +117,11 @@
   <ListPreview {records} position={process.list.position} />
   <div class="row">
     {#if process.list.position > 0}
-      <button type="button" class="link" onclick={() => void sandbox.useRecords(process, 'producers.rewindList')}>
+      <button
+        type="button"
+        class="link"
+        onclick={() => void sandbox.useRecords(process, 'producers.rewindList')}
+      >
         {t('compose.rewindHint')}
       </button>
     {/if}

@@ -9,7 +9,8 @@
   import { createMonoColumn } from '../../../ui/table/table-column.ts';
 
   /** `position` is the index of the next record. */
-  const { records, position }: { readonly records: readonly ListRecord[]; readonly position: number } = $props();
+  const { records, position }: { readonly records: readonly ListRecord[]; readonly position: number } =
+    $props();
 
   const CELL_LENGTH_MAX = 2000;
   /** The number of records from which a column chooses the words that tell them apart. */
@@ -22,11 +23,20 @@
   type Field = keyof typeof WIDTHS;
   const fields = $derived(
     (Object.keys(WIDTHS) as Field[]).filter(
-      (field) => field === 'key' || field === 'value' || records.some((record) => String(record[field] ?? '') !== ''),
+      (field) =>
+        field === 'key' || field === 'value' || records.some((record) => String(record[field] ?? '') !== ''),
     ),
   );
   const labels = $derived(
-    new Map(fields.map((field) => [field, new Labels(rows.slice(0, COMPARED_COUNT).map((row) => formatField(row, field)), 'content')])),
+    new Map(
+      fields.map((field) => [
+        field,
+        new Labels(
+          rows.slice(0, COMPARED_COUNT).map((row) => formatField(row, field)),
+          'content',
+        ),
+      ]),
+    ),
   );
 
   function formatData(data: RecordData): string {
@@ -46,11 +56,21 @@
 {#snippet label(row: Row, field: Field)}
   <Label text={formatField(row, field)} shorten={labels.get(field)?.fit} />
 {/snippet}
-{#snippet topic(row: Row)}{@render label(row, 'topic')}{/snippet}
-{#snippet partition(row: Row)}{@render label(row, 'partition')}{/snippet}
-{#snippet key(row: Row)}{@render label(row, 'key')}{/snippet}
-{#snippet value(row: Row)}{@render label(row, 'value')}{/snippet}
-{#snippet headers(row: Row)}{@render label(row, 'headers')}{/snippet}
+{#snippet topic(row: Row)}
+  {@render label(row, 'topic')}
+{/snippet}
+{#snippet partition(row: Row)}
+  {@render label(row, 'partition')}
+{/snippet}
+{#snippet key(row: Row)}
+  {@render label(row, 'key')}
+{/snippet}
+{#snippet value(row: Row)}
+  {@render label(row, 'value')}
+{/snippet}
+{#snippet headers(row: Row)}
+  {@render label(row, 'headers')}
+{/snippet}
 
 <div class="preview">
   <!-- With `onSelect`, the arrow keys move through the rows. -->
@@ -58,7 +78,13 @@
     label={t('compose.preview')}
     {rows}
     columns={[
-      createMonoColumn<Row>('#', ({ index }) => (index === position ? t('compose.next') : String(index + 1)), { width: '3.75rem' }),
+      createMonoColumn<Row>(
+        '#',
+        ({ index }) => (index === position ? t('compose.next') : String(index + 1)),
+        {
+          width: '3.75rem',
+        },
+      ),
       ...fields.map((field) =>
         createMonoColumn<Row>(t(`compose.column.${field}`), (row) => formatField(row, field), {
           width: WIDTHS[field],

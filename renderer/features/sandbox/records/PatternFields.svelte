@@ -16,10 +16,10 @@
 
   const type = (changes: Partial<PatternForm>) => editor.type({ pattern: { ...pattern, ...changes } });
 
-  /** A text that is too long for a pattern can only be a list. */
-  function pasteLongText(event: ClipboardEvent): void {
+  /** JSON lines, and a text that is too long for a pattern, can only be meant as a list. */
+  function pasteList(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text/plain') ?? '';
-    if (text.length <= EDITABLE_LENGTH_MAX) return;
+    if (text.length <= EDITABLE_LENGTH_MAX && !/^(\{.*\}\r?\n){2}/.test(`${text}\n`)) return;
     event.preventDefault();
     editor.replaceText(text);
   }
@@ -53,12 +53,14 @@
   rows={Math.min(Math.max(lineCount, 2), 5)}
   value={pattern.value}
   onInput={(value) => type({ value })}
-  onpaste={pasteLongText}
+  onpaste={pasteList}
 />
 {#if lineCount > 1}
   <p role="status">
     {t('compose.severalLines', { count: lineCount })}
-    <button type="button" class="link" onclick={() => editor.replaceText(pattern.value)}>{t('compose.asList')}</button>
+    <button type="button" class="link" onclick={() => editor.replaceText(pattern.value)}>
+      {t('compose.asList')}
+    </button>
   </p>
 {:else if editor.records.length > 0}
   <p role="status">{t('compose.listDropped', { count: editor.records.length })}</p>

@@ -34,7 +34,8 @@
   function closeOnEscape(event: KeyboardEvent): void {
     if (event.key !== 'Escape' || event.isComposing || event.defaultPrevented) return;
     // An open dropdown takes the key.
-    if (event.target instanceof Element && event.target.matches('[aria-haspopup][aria-expanded="true"]')) return;
+    if (event.target instanceof Element && event.target.matches('[aria-haspopup][aria-expanded="true"]'))
+      return;
     event.preventDefault();
     sandbox.closeRecords();
   }
@@ -67,7 +68,13 @@
       onChange={(topic) => editor.choose({ topic: topic === ownTopic ? undefined : topic })}
     />
     <div class="count">
-      <TextField label={t('compose.count')} isInline isMono value={editor.count} onInput={(count) => editor.type({ count })} />
+      <TextField
+        label={t('compose.count')}
+        isInline
+        isMono
+        value={editor.count}
+        onInput={(count) => editor.type({ count })}
+      />
     </div>
   {/snippet}
   <div
@@ -87,7 +94,10 @@
       <h2 class="space truncate" title={t('compose.kept')}>{title}</h2>
       <SegmentedControl
         label={t('compose.mode')}
-        options={(['pattern', 'list'] as const).map((value) => ({ value, label: t(`compose.mode.${value}`) }))}
+        options={(['pattern', 'list'] as const).map((value) => ({
+          value,
+          label: t(`compose.mode.${value}`),
+        }))}
         value={editor.mode}
         onChange={(mode) => editor.choose({ mode })}
       />
@@ -99,7 +109,7 @@
       <ListFields {editor} {process} {sending} />
     {/if}
     {#if editor.problem}
-      <p role="alert">{format(editor.problem)} {t('compose.unchanged')}</p>
+      <p role="alert">{format(editor.problem)}<br>{t('compose.unchanged')}</p>
     {/if}
   </div>
 {/snippet}
@@ -119,7 +129,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 8px;
-    max-width: 47.5rem;
+    max-width: 46.5rem;
     max-height: calc(100% - 2 * var(--gutter));
     padding: 8px 14px 10px;
     overflow-y: auto;

@@ -14,7 +14,12 @@ export interface PatternForm {
 }
 
 /** Returns the fields of a pattern. */
-export function toPatternForm({ key, value, headers, partition }: RecordTemplate = DEFAULT_TEMPLATE): PatternForm {
+export function toPatternForm({
+  key,
+  value,
+  headers,
+  partition,
+}: RecordTemplate = DEFAULT_TEMPLATE): PatternForm {
   return {
     key: key ?? '',
     isKeyNull: key === null,

@@ -126,7 +126,13 @@ export class RecordsEditor {
       const all: ListRecord[] = [];
       for (let from = -1; from < all.length && all.length < count; ) {
         from = all.length;
-        all.push(...(await session.call('producers.readList', { process: this.processId, from, count: LIST_RECORDS_MAX })));
+        all.push(
+          ...(await session.call('producers.readList', {
+            process: this.processId,
+            from,
+            count: LIST_RECORDS_MAX,
+          })),
+        );
       }
       if (all.every(({ topic }) => topic === all[0]?.topic)) this.topic = all[0]?.topic;
       this.records = this.topic === undefined ? all : all.map(({ topic: _, ...record }) => record);
@@ -149,8 +155,10 @@ export class RecordsEditor {
     this.#position = labStore.findProcess(this.processId)?.list?.position ?? this.#position;
     try {
       const count = parts.includes('count') ? parseInteger(this.count, 1, RECORD_COUNT_MAX) : undefined;
-      if (count === null) throw new MessageError(recordMessage('records.field.count', { max: RECORD_COUNT_MAX }));
-      const set = (records?: OwnRecords) => session.call('producers.setRecords', { process: this.processId, records, count });
+      if (count === null)
+        throw new MessageError(recordMessage('records.field.count', { max: RECORD_COUNT_MAX }));
+      const set = (records?: OwnRecords) =>
+        session.call('producers.setRecords', { process: this.processId, records, count });
       if (!parts.includes('records')) await set();
       else if (this.mode === 'pattern') await set(this.#readPattern());
       else if (this.text.trim() === '') await set();
@@ -177,9 +185,14 @@ export class RecordsEditor {
     const { records, reading, keyFields } = readRecords(this.text, { ...this.choices, fileName: name });
     this.reading = { reading, keyFields };
     const lines = records.map((record) => formatListLine({ ...record, topic: record.topic ?? topic }));
-    const upload = await uploadFile(this.#labWindow.session, new File(lines, 'records.ndjson'), () => undefined);
+    const upload = await uploadFile(
+      this.#labWindow.session,
+      new File(lines, 'records.ndjson'),
+      () => undefined,
+    );
     // Only a list that still starts with the sent values continues, so that no record is skipped.
-    const toValues = (list: readonly ListRecord[]) => JSON.stringify(list.slice(0, this.#position).map(({ value }) => value));
+    const toValues = (list: readonly ListRecord[]) =>
+      JSON.stringify(list.slice(0, this.#position).map(({ value }) => value));
     const position = toValues(records) === toValues(this.records) ? this.#position : 0;
     await set({ upload, name, reading, position });
     this.records = records;

@@ -11,5 +11,5 @@
 
 {#if system.value}
   <Scaled {...layoutSlide(system.value, lanes.value, true).size}><SandboxSystem isSlide /></Scaled>
-  <RecordsPanel --records-left="max(30%, 100% - 48.25rem)" />
+  <RecordsPanel --records-left="max(32%, 100% - 47.25rem)" />
 {/if}

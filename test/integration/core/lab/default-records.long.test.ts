@@ -2,12 +2,9 @@ import { expect, test } from 'vitest';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
-import { createDraft } from '../../../../renderer/features/sandbox/producer/record-draft.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
 
-const { key, value } = createDraft(DEFAULT_SETTINGS);
-const records = { count: 1, template: { key, value, headers: [] } };
 const A = { process: 'A' };
 
 async function start(options: { readonly directory?: string } = {}) {
@@ -16,7 +13,8 @@ async function start(options: { readonly directory?: string } = {}) {
     sim.settle(Promise.resolve(createLabHandlers(sim.lab)[name](input as never))) as Promise<OutputOf<N>>;
   const send = async ({ id: processId }: { readonly id: string }, count = 1) => {
     await sim.waitFor(() => expect(sim.lab.processes.get(processId).state).toBe('running'));
-    await call('producers.send', { process: processId, ...records, count });
+    await call('producers.setRecords', { process: processId, count });
+    await call('producers.send', { process: processId });
     await call('producers.flush', { process: processId });
   };
   const add = (transactionalId: string | null, topic = 'payments') =>
@@ -65,7 +63,6 @@ test.each([
 test('auto-sends other keys from a second instance without a transactional.id', async () => {
   const { sim, call, add, send, readKeys } = await start();
   await send(await add(null));
-  await call('producers.setRecords', { ...A, records, perSecond: 1 });
   await call('producers.startAuto', A);
   await call('producers.startSecondInstance', A);
   await sim.waitFor(async () => expect(await readKeys()).toBe('g-1 x-1 x-2'));

@@ -9,7 +9,10 @@ import {
   toForm,
   toSettings,
 } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
-import { parsePattern, toPatternForm } from '../../../../../renderer/features/sandbox/records/pattern-form.ts';
+import {
+  parsePattern,
+  toPatternForm,
+} from '../../../../../renderer/features/sandbox/records/pattern-form.ts';
 
 it.each([
   [{}, 'idempotent'],
@@ -61,6 +64,9 @@ it('distinguishes a null key from an empty one, and names an invalid field', () 
       { key: 'a', value: '' },
     ],
   });
-  expect(parsePattern({ ...form, isKeyNull: true, partition: '0' })).toMatchObject({ key: null, partition: 0 });
+  expect(parsePattern({ ...form, isKeyNull: true, partition: '0' })).toMatchObject({
+    key: null,
+    partition: 0,
+  });
   for (const field of ['headers', 'partition']) expect(parsePattern({ ...form, [field]: '-1' })).toBe(field);
 });
