@@ -210,7 +210,7 @@ export class SandboxStore {
     this.closeRecords();
     await this.#closing;
     const process = this.#labWindow.labStore.findProcess(processId);
-    if (process === undefined) return;
+    if (process === null) return;
     this.pinClient(process);
     this.recordsEditor = new RecordsEditor(this.#labWindow, process);
     if (mode) this.recordsEditor.mode = mode;

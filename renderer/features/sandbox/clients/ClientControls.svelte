@@ -68,7 +68,8 @@
   /** A list's record gets its number if its label is unknown, as in the past, or so long that others would read alike. */
   function formatNextRecord({ list, lastRecord: last, settings }: ProcessView): string {
     const label = list?.nextLabel ?? '';
-    if (list) return label !== '' && label.length <= LABEL_LENGTH_MAX ? label : `#${list.position + 1} ${label}`;
+    if (list)
+      return label !== '' && label.length <= LABEL_LENGTH_MAX ? label : `#${list.position + 1} ${label}`;
     if (last === undefined) return '…';
     const { key, value } = settings.template ?? DEFAULT_TEMPLATE;
     const fill = (text: string | null) =>

@@ -84,7 +84,7 @@
         ...LIST_FORMS.map((value) => ({ value, label: t(`compose.form.${value}`) })),
       ]}
       value={form ?? ''}
-      onChange={(chosen) => editor.choose({ choices: { form: chosen || undefined } })}
+      onChange={(chosen) => editor.choose({ choices: chosen === '' ? {} : { form: chosen } })}
     />
     {#if form === 'lines'}
       <div style:--field-width="5.5rem">
