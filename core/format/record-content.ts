@@ -15,6 +15,8 @@
 import { decodeText } from '#core/base/utf8.ts';
 
 const HEX_PREVIEW = /^0x((?:[0-9a-f]{2})+)(?:…((?:[0-9a-f]{2})*))?$/;
+/** Binary content with several gaps. */
+const HEX_EXCERPT = /^0x[0-9a-f][0-9a-f…]+$/;
 /** Also matches the quoted forms, so that quoting never yields another text's notation. */
 const RESERVED = /^"*(?:$|null"*$|0x|int(?:32|64) )/;
 /** Invisible characters except a space and a line feed, and the symbols that stand for them. */
@@ -37,7 +39,8 @@ const INTEGER_MAX = { 32: 10n ** 8n, 64: 2n ** 53n };
 export function formatContent(preview: string | null): string {
   if (preview === null) return 'null';
   const [, start, end] = HEX_PREVIEW.exec(preview) ?? [];
-  if (start === undefined) return formatText(preview.replace(PADDING, '$1…'));
+  if (start === undefined)
+    return HEX_EXCERPT.test(preview) ? preview : formatText(preview.replace(PADDING, '$1…'));
   // A preview is also hexadecimal for text that has line breaks or starts with 0x.
   const text = decodeText(parseHex(start), end === undefined ? undefined : parseHex(end));
   return text === undefined ? (formatInteger(start) ?? preview) : formatText(text);

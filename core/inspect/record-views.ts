@@ -1,10 +1,12 @@
+import { groupBy } from '#core/base/group-by.ts';
 import { previewEnds } from '#core/base/preview.ts';
 import { recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordHeader } from '#core/protocol/records/record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { type PayloadContext, previewPayloadEnds, toPayloadContexts } from './payload/decode-payload.ts';
+import { type PayloadContext, toPayloadContexts } from './payload/decode-payload.ts';
+import { type Content, previewAlone, previewContents, readContent } from './payload/preview-contents.ts';
 import { openBoundedRecords, readBoundedLegacyRecords } from './read/bounded-records.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { summarizeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
@@ -41,20 +43,64 @@ export type ShownRecords = Pick<BatchView, 'records' | 'slice'>;
 
 type BatchOffsets = Pick<BatchView, 'baseOffset' | 'lastOffset' | 'recordCount'>;
 
-/** The key and value previews of a table row, with a decoded summary for internal topics. */
-type RecordPreview = Pick<RecordView, 'key' | 'value' | 'stored'>;
+/** The fields of a view that depend on its batch's format. */
+type RecordFields = Omit<RecordView, 'key' | 'value' | 'keySize' | 'valueSize' | 'stored'>;
+type CreateView = (record: KeyAndValue, fields: RecordFields) => RecordView;
 
-function createPreviewFormatter(context: PayloadContext): (record: KeyAndValue) => RecordPreview {
+/** The contents of the records whose previews are cut. They are not a field of a view, which is sent to the window and exported. */
+const cutContents = new WeakMap<RecordView, Readonly<Record<'key' | 'value', Content | null>>>();
+
+function createViewFactory(context: PayloadContext): CreateView {
   const schemas = findRecordSchemas(context.topic);
-  return ({ key, value, headers }) => {
-    const contexts = toPayloadContexts(context, headers);
-    const previews = {
-      key: previewPayloadEnds(key, contexts.key),
-      value: previewPayloadEnds(value, contexts.value),
+  return (record, fields) => {
+    const contexts = toPayloadContexts(context, record.headers);
+    const key = record.key && readContent(record.key, contexts.key);
+    const value = record.value && readContent(record.value, contexts.value);
+    const stored = schemas && summarizeCoordinatorRecord(schemas, record);
+    const view = {
+      ...fields,
+      key: key && previewAlone(key),
+      value: value && previewAlone(value),
+      keySize: record.key?.length ?? -1,
+      valueSize: record.value?.length ?? -1,
+      ...(stored && { stored }),
     };
-    const stored = schemas === undefined ? null : summarizeCoordinatorRecord(schemas, { key, value });
-    return stored === null ? previews : { ...previews, stored };
+    if (!stored && [view.key, view.value].some((text) => text?.includes('…')))
+      cutContents.set(view, { key, value });
+    return view;
   };
+}
+
+/** Returns true if the preview of a record in a batch depends on its neighbours. */
+export function hasCutPreview({ records }: BatchView): boolean {
+  return records.some((record) => cutContents.has(record));
+}
+
+/**
+ * Returns a function that previews the records of one of these batches among those of all of them, so that the previews have the parts
+ * in which the whole records differ. The records must be those that were read, and not copies.
+ */
+export function previewTogether(batches: readonly BatchView[]): (batch: BatchView) => BatchView {
+  const cut = batches.flatMap(({ records }) => records.flatMap((record) => cutContents.get(record) ?? []));
+  const [keys, values] = (['key', 'value'] as const).map((part) => {
+    const previews = previewContents(cut.flatMap((contents) => contents[part] ?? []));
+    const uncertain = [...groupBy(previews.keys(), (content) => previews.get(content)).values()].filter(
+      (group) => group.some(({ text, isWhole }) => !isWhole || text !== group[0]?.text),
+    );
+    return { previews, uncertain: new Set<Content | null>(uncertain.flat()) };
+  });
+  const toView = (record: RecordView): RecordView => {
+    const contents = cutContents.get(record);
+    if (contents === undefined || keys === undefined || values === undefined) return record;
+    const { key, value } = contents;
+    return {
+      ...record,
+      key: (key && keys.previews.get(key)) ?? record.key,
+      value: (value && values.previews.get(value)) ?? record.value,
+      isCompared: !keys.uncertain.has(key) && !values.uncertain.has(value),
+    };
+  };
+  return (batch) => (hasCutPreview(batch) ? { ...batch, records: batch.records.map(toView) } : batch);
 }
 
 interface KeyAndValue {
@@ -72,7 +118,7 @@ export async function readRecordViews(
   request: RecordSliceRequest,
   { yieldIfDue, ...context }: RecordViewOptions,
 ): Promise<ShownRecords> {
-  const formatPreview = createPreviewFormatter(context);
+  const createView = createViewFactory(context);
   const views: RecordView[] = [];
   try {
     const firstPass = await openBoundedRecords(batch);
@@ -85,7 +131,7 @@ export async function readRecordViews(
     const cursor = new RecordCursor(firstPass.bytes, batch.recordCount);
     while (cursor.index + 1 < range.end && cursor.next()) {
       const isShown = cursor.index >= range.first;
-      if (isShown) views.push(toRecordView(batch, cursor, formatPreview));
+      if (isShown) views.push(toRecordView(batch, cursor, createView));
       const pause =
         (cursor.index + 1) % (isShown ? SHOWN_PER_YIELD : SKIPPED_PER_YIELD) === 0 ? yieldIfDue() : undefined;
       if (pause !== undefined) await pause;
@@ -97,24 +143,17 @@ export async function readRecordViews(
   }
 }
 
-function toRecordView(
-  batch: RecordBatch,
-  cursor: RecordCursor,
-  formatPreview: (record: KeyAndValue) => RecordPreview,
-): RecordView {
+function toRecordView(batch: RecordBatch, cursor: RecordCursor, createView: CreateView): RecordView {
   const record = cursor.record();
-  return {
+  return createView(record, {
     offset: batch.baseOffset + record.offsetDelta,
     timestampMs: recordTimestamp(batch, record),
-    ...formatPreview(record),
-    keySize: record.key?.length ?? -1,
-    valueSize: record.value?.length ?? -1,
     headers: record.headers
       .slice(0, HEADERS_MAX)
       .map(({ key, value }) => [key.slice(0, HEADER_KEY_LENGTH_MAX), previewEnds(value)] as const),
     ...(record.headers.length > HEADERS_MAX && { omittedHeaders: record.headers.length - HEADERS_MAX }),
     sequence: recordSequence(batch, record),
-  };
+  });
 }
 
 /** Returns display views of a legacy message or its inner messages, or no records if they are corrupt. */
@@ -123,7 +162,7 @@ export function readLegacyRecordViews(
   request: RecordSliceRequest,
   context: PayloadContext,
 ): ShownRecords {
-  const formatPreview = createPreviewFormatter(context);
+  const createView = createViewFactory(context);
   try {
     const records = readBoundedLegacyRecords(message);
     const baseOffset = records[0]?.offset ?? message.offset;
@@ -132,15 +171,14 @@ export function readLegacyRecordViews(
       request,
     );
     for (const { offset } of records) range.count(offset);
-    const views = records.slice(range.first, range.end).map((record) => ({
-      offset: record.offset,
-      timestampMs: record.timestamp,
-      ...formatPreview(record),
-      keySize: record.key?.length ?? -1,
-      valueSize: record.value?.length ?? -1,
-      headers: [],
-      sequence: -1,
-    }));
+    const views = records.slice(range.first, range.end).map((record) =>
+      createView(record, {
+        offset: record.offset,
+        timestampMs: record.timestamp,
+        headers: [],
+        sequence: -1,
+      }),
+    );
     return range.toShownRecords(views);
   } catch (error) {
     if (error instanceof RangeError) return { records: [] };

@@ -1,6 +1,8 @@
 import type { YieldingTask } from '#core/base/task.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import {
+  hasCutPreview,
+  previewTogether,
   type RecordSliceRequest,
   readLegacyRecordViews,
   readRecordViews,
@@ -20,6 +22,8 @@ const SPAN_FACTOR_MAX = { records: 64, batches: 4096 } as const;
 const LIVE_LOOK_AHEAD_BATCHES = 4_000;
 /** Limits the total batch size of a page, to bound the work of one call. */
 const PAGE_BYTES_MAX = 64 * 1024 * 1024;
+/** A smaller page is previewed among this many further records on each side. */
+const NEIGHBOURS_MIN = 16;
 
 /** The position, direction and size of a page. */
 export interface BatchPageRequest {
@@ -61,6 +65,21 @@ export async function readBatchPage(
     if (size >= sizeMax || start === logStartOffset || (size > 0 && span >= sizeMax * SPAN_FACTOR_MAX[unit]))
       return views.toReversed();
   }
+}
+
+/** Like `readBatchPage`, with previews that show how the records differ. */
+export async function readPreviewedPage(
+  reader: PartitionReader,
+  request: BatchPageRequest,
+  task: YieldingTask,
+): Promise<readonly BatchView[]> {
+  const page = await readBatchPage(reader, request, task);
+  const offsets = page.flatMap(({ records }) => records.map(({ offset }) => offset));
+  if (offsets.length >= NEIGHBOURS_MIN || !page.some(hasCutPreview)) return page.map(previewTogether(page));
+  const fromOffset = Math.max(0, Math.min(...offsets) - NEIGHBOURS_MIN);
+  const recordsMax = offsets.length + 2 * NEIGHBOURS_MIN;
+  const around = await readBatchPage(reader, { fromOffset, direction: 'up', recordsMax }, task);
+  return page.map(previewTogether([...page, ...around]));
 }
 
 /** Returns all batches of an inclusive offset range in ascending order, with their transaction status. */

@@ -1,4 +1,4 @@
-import { preview, previewEnds } from '#core/base/preview.ts';
+import { preview } from '#core/base/preview.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CLUSTER_METADATA, isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { RecordHeader } from '#core/protocol/records/record.ts';
@@ -72,13 +72,6 @@ export function decodePayload(
   // usually starts with one too.
   const isPlausible = id > 0 && id < PLAUSIBLE_SCHEMA_ID_MAX && bytes.length !== LONG_SIZE;
   return json !== null || isPlausible ? { label: `schema id ${id}`, json } : undefined;
-}
-
-/** Returns both ends of a key or value for a view, decoded if possible. */
-export function previewPayloadEnds(bytes: Buffer | null, context: PayloadContext): string | null {
-  const decoded = decodePayload(bytes, context);
-  if (decoded === undefined) return previewEnds(bytes);
-  return `${decoded.label}: ${previewEnds(decoded.json === null ? bytes : Buffer.from(decoded.json))}`;
 }
 
 /** Returns the start of a key or value for a report of `inspect`, decoded if possible. */

@@ -20,6 +20,7 @@ import {
   previewPayload,
   toPayloadContexts,
 } from '../payload/decode-payload.ts';
+import { previewContents, readContent } from '../payload/preview-contents.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import {
   decodeBatch,
@@ -33,6 +34,9 @@ import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 import { decodeCoordinatorRecord, findRecordSchemas } from '../stored/decode-coordinator-record.ts';
 import { formatCoordinatorValue } from '../stored/summarize-coordinator-record.ts';
 import type { PartitionCopy, RecordStatus } from '../views/log-views.ts';
+
+/** The number of consecutive records whose whole contents are compared, which limits the memory that they take as text. */
+const NEIGHBOURS_MAX = 5000;
 
 /** A record with its transaction status. */
 export interface RecordReport {
@@ -52,7 +56,7 @@ export interface RecordReport {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: readonly (readonly [string, string | null])[];
-  /** The key and value as one line each, if either is in a recognised binary format. */
+  /** The key and value as one line each, if either is in a recognised binary format or its preview is cut. */
   readonly decoded?: Pick<RecordReport, 'key' | 'value'>;
   /** Set only for markers. */
   readonly coordinatorEpoch?: number;
@@ -146,10 +150,7 @@ async function readAfterCorruption(
   if (first === undefined) return undefined;
   const { byBatch } = collectTransactions(batches);
   const { segment, position, baseOffset: offset } = first;
-  const records = batches.flatMap((batch) =>
-    batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch), context)),
-  );
-  return { segment, position, offset, records };
+  return { segment, position, offset, records: reportRecords(batches, byBatch, context) };
 }
 
 /**
@@ -191,9 +192,7 @@ export async function reportPartition(
     ...range,
     segments: baseOffsets,
     damage: failure?.message ?? (fault === undefined ? null : `${directory}: ${fault.reason.text}`),
-    records: batches.flatMap((batch) =>
-      batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch), context)),
-    ),
+    records: reportRecords(batches, byBatch, context),
     ...(resumed && { behindDamage: resumed }),
     transactions,
     batches: batches.map(({ records, ...header }) => header),
@@ -216,6 +215,35 @@ function findOtherCorruptFiles(disk: Disk, files: PartitionFiles, failedSegment:
       : { file: baseName(path), damage: corruptionMessage('lab.side.cannotRead', { reason }) },
   );
   return [...unreadable, ...findCorruptAuxiliaryFiles(disk, files.directory)].map(toReportedCorruption);
+}
+
+function reportRecords(
+  batches: readonly InspectedBatch[],
+  transactions: ReadonlyMap<InspectedBatch, ScannedTransaction>,
+  context: PayloadContext | undefined,
+): RecordReport[] {
+  const rows = batches.flatMap((batch) =>
+    batch.records.map((record) => ({
+      record,
+      report: reportRecord(batch, record, transactions.get(batch), context),
+    })),
+  );
+  if (context === undefined || findRecordSchemas(context.topic)) return rows.map(({ report }) => report);
+  for (const part of ['key', 'value'] as const) {
+    const cut = rows.filter(({ report }) => (report.decoded ?? report)[part]?.endsWith('…'));
+    for (let first = 0; first < cut.length; first += NEIGHBOURS_MAX) {
+      const group = cut.slice(first, first + NEIGHBOURS_MAX).flatMap((row) => {
+        const { [part]: bytes, headers } = row.record;
+        return bytes ? { row, content: readContent(bytes, toPayloadContexts(context, headers)[part]) } : [];
+      });
+      const previews = previewContents(group.map(({ content }) => content));
+      for (const { row, content } of group) {
+        const { key, value } = row.report.decoded ?? row.report;
+        row.report = { ...row.report, decoded: { key, value, [part]: previews.get(content) } };
+      }
+    }
+  }
+  return rows.map(({ report }) => report);
 }
 
 function reportRecord(

@@ -8,6 +8,8 @@ export type RecordView = {
   /** A preview, as text or as hex with a `0x` prefix. Display it with `formatContent`. */
   readonly key: string | null;
   readonly value: string | null;
+  /** True if its cut previews equal those of a neighbour only if the whole contents do. */
+  readonly isCompared?: boolean | undefined;
   /** A decoded summary, for records of internal topics. */
   readonly stored?: StoredRecordSummary | undefined;
   readonly keySize: number;

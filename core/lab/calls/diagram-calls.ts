@@ -4,6 +4,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { buildProducerDiagram } from '../views/diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../views/diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../views/diagrams/sequence/sequence-view.ts';
+import { takeStoredPreviews } from '../views/stored-previews.ts';
 import { addBrokerCauses } from '../views/system/causes.ts';
 import { buildSystemView } from '../views/system/system-view.ts';
 import type { SourceAccess, SourceQueries } from './source-queries.ts';
@@ -12,17 +13,19 @@ import type { SourceAccess, SourceQueries } from './source-queries.ts';
 export const DIAGRAM_QUERIES: SourceQueries<'diagrams'> = {
   'diagrams.system': async (_, { getSource }) => {
     const { state } = await getSource();
-    return state === undefined ? null : addBrokerCauses(state, buildSystemView(state));
+    if (state === undefined) return null;
+    return takeStoredPreviews(addBrokerCauses(state, buildSystemView(state)), getSource);
   },
   'diagrams.replicas': async (query, access) => {
     const { history, live } = await readDrawn(access, query);
-    return buildReplicaView(history, query, live);
+    return takeStoredPreviews(buildReplicaView(history, query, live), access.getSource);
   },
   'diagrams.producer': async (scope, access) =>
-    buildProducerDiagram((await readDrawn(access)).history, scope),
+    takeStoredPreviews(buildProducerDiagram((await readDrawn(access)).history, scope), access.getSource),
   'diagrams.sequence': async (query, access) => {
     const { history, startedAtMs, live } = await readDrawn(access, query);
-    return buildSequenceView(history, query, { startedAtMs, live: live?.metadata });
+    const view = buildSequenceView(history, query, { startedAtMs, live: live?.metadata });
+    return takeStoredPreviews(view, access.getSource);
   },
 };
 

@@ -5,9 +5,9 @@ import { parseSegmentFileName, segmentFileName } from '#core/format/file-names.t
 import { readRecordAt } from '#core/inspect/pages/find-record.ts';
 import { readFileHexView, toFetchedHexView } from '#core/inspect/pages/hex-view.ts';
 import { detectFileKind } from '#core/inspect/pages/listing.ts';
-import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { readPreviewedPage } from '#core/inspect/pages/read-page.ts';
 import { type LogPosition, walkBatches } from '#core/inspect/pages/walk-batches.ts';
-import { previewPayloadEnds } from '#core/inspect/payload/decode-payload.ts';
+import { previewAlone, readContent } from '#core/inspect/payload/preview-contents.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
@@ -63,7 +63,7 @@ export const LOG_QUERIES: SourceQueries<'logs'> = {
   'logs.partitions': (_, { readSequenced }) => readSequenced((source, task) => source.listPartitions(task)),
   'logs.batches': (input, access) =>
     access.readSequenced(async (source, task) =>
-      readBatchPage(await openDecoded(access, source, input), input, task),
+      readPreviewedPage(await openDecoded(access, source, input), input, task),
     ),
   'logs.record': (input, access) =>
     access.read(async (source, task) => {
@@ -81,7 +81,13 @@ export const LOG_QUERIES: SourceQueries<'logs'> = {
       );
       const open = (partition: TopicPartition) => openDecoded(access, source, partition);
       return searchRecords(
-        { text, matchesMax: SEARCH_MATCHES_MAX, partitions, open, preview: previewPayloadEnds },
+        {
+          text,
+          matchesMax: SEARCH_MATCHES_MAX,
+          partitions,
+          open,
+          preview: (bytes, context) => bytes && previewAlone(readContent(bytes, context)),
+        },
         task,
       );
     }, control),

@@ -23,6 +23,7 @@ import {
 import { ensureTopic } from '../sandbox/sandbox-topics.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
+import { takeStoredPreviews } from '../views/stored-previews.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireSnapshots } from './snapshot-calls.ts';
 import type { SourceQueries } from './source-queries.ts';
@@ -33,7 +34,8 @@ type ProcessAction = ProcessView['availableCommands'][number];
 export const PRODUCER_QUERIES: SourceQueries<'producers'> = {
   'producers.list': async (_, { getSource }) => {
     const { state, lastSeq, lab, at } = await getSource();
-    const value = state?.history.processes.list(state.at).map((each) => toProcessView(each, state)) ?? [];
+    const views = state?.history.processes.list(state.at).map((each) => toProcessView(each, state)) ?? [];
+    const value = await takeStoredPreviews(views, getSource);
     if (lab === undefined || at !== PRESENT) return { seq: lastSeq, value };
     // A damaged list is reported when its producer is started.
     for (const { settings } of value)

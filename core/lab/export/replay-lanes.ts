@@ -2,6 +2,7 @@
 
 import type { Task } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { previewTogether } from '#core/inspect/record-views.ts';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
@@ -36,7 +37,7 @@ export async function readLogLane(
     segments: [],
     fromOffset: first === undefined ? end : getSlice(first).from,
     untilOffset: last === undefined ? end : getSlice(last).to + 1,
-    batches,
+    batches: batches.map(previewTogether(batches)),
     rejectedWrites: [],
     consumers: [],
   };

@@ -15,8 +15,9 @@ import { writeFile } from '#core/snapshot/save/write-file.ts';
 import type { ResolvedSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LogSource } from '../sources/logs/log-source.ts';
 import type { Source } from '../sources/source.ts';
+import { LANE_RECORDS } from '../views/source-lanes.ts';
 import { readMotion } from '../views/story/read-motion.ts';
-import { LANE_RECORDS, readScene } from '../views/story/read-scene.ts';
+import { readScene } from '../views/story/read-scene.ts';
 import { readLogLane } from './replay-lanes.ts';
 
 /** Limits the JSON of a page's figures, so that the file can be sent by email and opens on a phone. */

@@ -1,9 +1,16 @@
+import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { previewTogether } from '#core/inspect/record-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterPartition } from '../sources/cluster.ts';
 import type { Source } from '../sources/source.ts';
 import { listLaneMembers } from './consumer-views.ts';
 import { listDuplicates, listRepeatedContents, listWrongCommits } from './write-views.ts';
+
+/** The default number of offsets at the end of a log that its lane shows. */
+export const LANE_RECORDS = 200;
+/** The most lanes in a figure. */
+export const LANES_MAX = 64;
 
 /** The lanes to read. */
 interface LaneQuery {
@@ -45,7 +52,7 @@ export async function listLanes(
       duplicates: listDuplicates(recorded, lane.fromOffset, at),
     };
   };
-  return Promise.all(
+  const all = await Promise.all(
     (topics.length === 0 ? [...workspaces.keys()].sort() : topics)
       .flatMap((topic) => metadata.partitions(topic))
       .filter(({ topicPartition }) => partition === undefined || topicPartition.partition === partition)
@@ -53,4 +60,9 @@ export async function listLanes(
       .slice(0, lanesMax)
       .map(read),
   );
+  // The records of a topic are neighbours, whatever their partitions.
+  return [...groupBy(all, ({ topic }) => topic).values()].flatMap((group) => {
+    const preview = previewTogether(group.flatMap(({ batches }) => batches));
+    return group.map((lane) => ({ ...lane, batches: lane.batches.map(preview) }));
+  });
 }

@@ -78,6 +78,10 @@ export class Labels {
     const readsAlike = this.#isName ? occursInOther([start, end]) : trimWord(start).length <= sharedMax;
     const all = (readsAlike && differences.get(model)) || [];
     if (all.length === 0) return { label: String(plain), isDistinct: true };
+    // The start of a record that is not stored yet lacks the words that its neighbours have after a gap.
+    const isBeyond = (difference: Difference) => locateDifference(model, difference)[0] > model.indexOf('…');
+    if (text !== model && isStartOnly(text) && model.includes('…') && all.some(isBeyond))
+      return { label: String(plain), isDistinct: false };
 
     // The finest differences often suffice, such as an order's ID without its type.
     const keep = (each: string, count: number) =>
@@ -123,13 +127,20 @@ export const { fit: fitName, fitPartition } = new Labels([], 'name');
 function compare(texts: readonly string[]) {
   const toStart = (text: string) => text.replace(/…$/, '');
   // A request has a shorter preview of a record than the log, which does not make it another text.
+  const starts = new Set(texts.flatMap((text) => /^([^…]+)…./su.exec(text)?.[1] ?? []));
   const distinct = [...new Set(texts)]
+    .filter((text) => !(isStartOnly(text) && [...starts].some((start) => text.startsWith(start))))
     .sort((a, b) => (toStart(a) < toStart(b) ? -1 : 1))
     .filter((text, index, all) => !(text.endsWith('…') && all[index + 1]?.startsWith(toStart(text))));
   const sharedMax = distinct
     .slice(1)
     .reduce((most, text, index) => Math.max(most, countShared(text, distinct[index] ?? '')), -1);
   return { differences: findDifferences(distinct), sharedMax };
+}
+
+/** Returns true for a preview that has only the start of its text, as those of events do. */
+function isStartOnly(text: string): boolean {
+  return /^[^…]{32,}…$/u.test(text);
 }
 
 /** Removes the last word of a label's start. It may be cut, and a difference within it is then easily overlooked. */

@@ -53,9 +53,9 @@ export function hasAmbiguousKeys(lane: LaneView): boolean {
 
 function listRecords({ partition, batches, duplicates, rejectedWrites, removedRecords = [] }: LaneView) {
   const stored = batches.flatMap(({ baseOffset, marker, records }): DrawnRecord[] =>
-    (marker ? [] : records).map(({ key, value, offset }) => {
+    (marker ? [] : records).map(({ key, value, isCompared, offset }) => {
       const original = findOriginal(duplicates?.[baseOffset], offset - baseOffset);
-      return { key, value, partition, offset, original };
+      return { key, value, isCompared, partition, offset, original };
     }),
   );
   const rejected = rejectedWrites.flatMap(({ keys }) => keys.map(toNamed));

@@ -10,6 +10,8 @@ import { COLUMNS, Labels } from './labels.ts';
 export interface DrawnRecord {
   readonly key: string | null;
   readonly value: string | null;
+  /** True if the lab has compared the whole record with its neighbours, so that equal previews mean equal records. */
+  readonly isCompared?: boolean | undefined;
   readonly partition?: number | undefined;
   readonly offset?: number | undefined;
   /** Its number within its producer, for a diagram of records that need not be stored yet. */
@@ -117,7 +119,9 @@ export class RecordLabels {
     return other.value !== value || (isCut(stripPadding(value) ?? '') && this.#isAnother(record, other));
   }
 
+  /** Returns true for two records whose equal previews could hide a difference. */
   #isAnother(record: DrawnRecord, other: DrawnRecord): boolean {
+    if (record.isCompared && other.isCompared) return false;
     const [own, others] = [this.#formatPosition(record), this.#formatPosition(other)];
     return own !== undefined && others !== undefined && own !== others;
   }

@@ -38,7 +38,7 @@ export function formatBlockedSend(
   return blockedSend.hasFailed ? t('batches.exhausted') : t('batches.blocked', { ms });
 }
 
-const toDrawn = ({ key, value, record: number }: AppendedRecordView) => ({ key, value, number });
+const toDrawn = (record: AppendedRecordView) => ({ ...record, number: record.record });
 
 const getLabels = cacheLabels(({ queues }: ProducerDiagramView) =>
   queues

@@ -174,13 +174,14 @@
   }
 
   function listReceived({ consumption, topics: [topic] }: SystemClient) {
-    return (consumption?.records ?? []).map(({ key, value, partition, offset, isRedelivered }) => {
+    return (consumption?.records ?? []).map((record) => {
+      const { partition, offset, isRedelivered } = record;
       const lane = lanes.find((each) => each.topic === topic && each.partition === partition);
       const batch = lane?.batches.findLast(
         ({ baseOffset, lastOffset }) => baseOffset <= offset && offset <= lastOffset,
       );
       const status = lane && batch && isWronglyCommitted(lane, batch) ? ('fails' as const) : batch?.verdict;
-      return { key, value, partition, offset, status: isRedelivered ? ('duplicate' as const) : status };
+      return { ...record, status: isRedelivered ? ('duplicate' as const) : status };
     });
   }
 

@@ -14,6 +14,7 @@ import type {
   Scene,
   SceneEpochs,
 } from '#core/lab-api/views/story-views.ts';
+import type { SystemView } from '#core/lab-api/views/system-views.ts';
 import type { LabState } from '../../sources/lab-state.ts';
 import type { Source } from '../../sources/source.ts';
 import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
@@ -21,14 +22,12 @@ import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
 import { clipBatch } from '../lane-views.ts';
 import { toProcessView } from '../process-views.ts';
-import { listLanes } from '../source-lanes.ts';
+import { LANE_RECORDS, LANES_MAX, listLanes } from '../source-lanes.ts';
+import { takeStoredPreviews } from '../stored-previews.ts';
 import { addCauses } from '../system/causes.ts';
 import { buildSystemView } from '../system/system-view.ts';
 import { toTransactionView } from '../transaction-views.ts';
 
-/** The default number of offsets at the end of a log that its lane shows. */
-export const LANE_RECORDS = 200;
-const LANES_MAX = 64;
 /** Limits the size of a scene. No figure draws the epoch history, so the omitted entries need no count. */
 const EPOCHS_MAX = 10;
 /** Diagrams keep their lifelines in place from step to step for any named source, which a story needs of the lab's cluster too. */
@@ -62,6 +61,8 @@ export async function readScene(
       figure.panels.map(async (panel) => ({ title: panel.title, view: await draw(panel) })),
     ),
   });
+  const label = <View>(view: View, { at }: FigurePanel) =>
+    takeStoredPreviews(view, () => getSource(at), recordsMax);
   const { diagram, omits = [] } = figure;
   const readLanes = async (panel: FigurePanel) => {
     const lanes = await listLanes(await getSource(panel.at), { ...panel, recordsMax, lanesMax: LANES_MAX });
@@ -72,10 +73,11 @@ export async function readScene(
       const [panel] = figure.panels;
       if (panel === undefined || source.state === undefined) return { diagram: 'lanes', atMs, panels: [] };
       const lanes = await readLanes(panel);
+      const view = await label(buildSystemView(source.state, panel, figure.script), panel);
       return {
         diagram,
         atMs,
-        ...drawSystem(source.state, figure, panel, lanes),
+        ...drawSystem(source.state, figure, panel, view, lanes),
         ...countOmittedLanes(source, figure, lanes),
       };
     }
@@ -100,12 +102,12 @@ export async function readScene(
         diagram,
         ...(await drawPanels((panel) => {
           const view = buildSequenceView(history, toScope(panel), { startedAtMs: atMs });
-          return omits.includes('exchangeDetails') ? toOverview(view) : view;
+          return label(omits.includes('exchangeDetails') ? toOverview(view) : view, panel);
         })),
       };
     case 'producer':
     case 'buffer': {
-      const drawn = await drawPanels((panel) => buildProducerDiagram(history, toScope(panel)));
+      const drawn = await drawPanels((panel) => label(buildProducerDiagram(history, toScope(panel)), panel));
       // A producer reports its buffer with its first record, so a recipe begins with the producer's card instead.
       const isUnreported = figure.panels[0]?.process !== undefined && !drawn.panels[0]?.view?.records.length;
       return isUnreported
@@ -116,7 +118,7 @@ export async function readScene(
       return {
         diagram,
         ...(await drawPanels((panel) =>
-          buildReplicaView(history, { ...toScope(panel), partition: panel.partition ?? 0 }),
+          label(buildReplicaView(history, { ...toScope(panel), partition: panel.partition ?? 0 }), panel),
         )),
       };
   }
@@ -126,9 +128,9 @@ function drawSystem(
   state: LabState,
   { omits = [], script, namedProcess }: FigureSpec,
   panel: FigurePanel,
+  view: SystemView,
   lanes: readonly LaneView[],
 ) {
-  const view = buildSystemView(state, panel, script);
   // A figure opens all its topics.
   const system = {
     ...view,

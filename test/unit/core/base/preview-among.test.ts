@@ -43,9 +43,11 @@ test('gives equal texts equal previews, and different texts different ones of bo
       fc.constantFrom(createEvent('PAID', 400), '가나 다😀라 '.repeat(20) + createEvent('접수', 300)),
       fc.array(edits, { maxLength: 12 }),
       (base, variants) => {
-        const texts = variants.map((each) =>
-          each.reduce((text, [at, added]) => [...text].toSpliced(at, 1, added).join(''), base),
-        );
+        const texts = variants.map((each) => {
+          const characters = [...base];
+          for (const [at, added] of each) characters.splice(at, 1, added);
+          return characters.join('');
+        });
         const previews = previewAmong(texts);
         expect(previews.map((each) => previews.indexOf(each))).toEqual(
           texts.map((each) => texts.indexOf(each)),

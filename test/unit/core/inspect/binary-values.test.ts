@@ -7,6 +7,7 @@ import { renderPartition } from '#core/inspect/render-text.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
+import { createEvent, createFramed, STATUSES } from '../../../support/long-events.ts';
 import { createTestDirectory } from '../../../support/system/files.ts';
 
 const { disk, clock } = createNodePlatform();
@@ -48,6 +49,25 @@ async function search(path: string, text: string) {
   );
   return matches.map(({ offset, excerpt }) => [offset, excerpt]);
 }
+
+test('shows the middle in which long values differ, except in JSON', async () => {
+  const directory = writeLogs({
+    orders: STATUSES.map((status, index) => ({ value: createEvent(status, 5000, index) })),
+    loans: ['ash', 'elm', 'ash'].map((name) => ({ value: createFramed(name) })),
+    huge: [1, 2].map((byte) => ({ value: Buffer.alloc(100_000, 0xff).fill(byte, 8190, 8191) })),
+  });
+  expect(await render(directory, 'orders')).toEqual(
+    STATUSES.map((each) => `{"specversion…"status":"${each}"…`),
+  );
+  expect(await render(directory, 'loans')).toEqual(
+    ['617368', '656c6d', '617368'].map((name) => `schema id 3: 0x0000000003446f72…3106${name}144d41494e…`),
+  );
+  expect(await render(directory, 'huge')).toEqual(
+    ['01', '02'].map((byte) => expect.stringMatching(`^0xf+…ffff${byte}ff…+f+…$`)),
+  );
+  for await (const { records } of inspect(disk, `${directory}/orders-0`))
+    expect(records[0]).not.toHaveProperty('decoded');
+});
 
 test('shows only plausible counts and IDs as numbers', async () => {
   const shown = {

@@ -149,6 +149,18 @@ describe('RecordLabels', () => {
     expect(records.map((record) => labels.format(record, 10))).toEqual(['…1001…', '…1002…@1', '…1002…@2']);
   });
 
+  it('numbers a waiting record whose start lacks the words of the stored ones', () => {
+    const records = [
+      ...['PAID', 'SENT'].map((status) => ({
+        value: `{"specversion…"status":"${status}"…`,
+        isCompared: true,
+      })),
+      { value: '{"specversion":"1.0","source":"/…' },
+    ].map((record, index) => ({ ...record, key: null, number: index + 1 }));
+    const labels = new RecordLabels(() => records);
+    expect(records.map((record) => labels.format(record, 10))).toEqual(['…PAID…', '…SENT…', '#3']);
+  });
+
   it('numbers the records of a producer whose previews are cut and equal', () => {
     const records = [1, 2].map((number) => ({ key: 'till', value: `${'x'.repeat(32)}…`, number }));
     expect(records.map((record) => new RecordLabels(() => records).format(record, 12))).toEqual([
