@@ -12,12 +12,14 @@
   import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
   import Label from '../labels/Label.svelte';
   import { Labels } from '../labels/labels.ts';
+  import { imageCapture } from '../marks/image-capture.svelte.ts';
   import { joinNames } from '../object-names.ts';
   import { findCurrentScrollTop, scrollToCurrent } from './align-sequences.ts';
   import SequenceArrow from './SequenceArrow.svelte';
   import SequenceNote from './SequenceNote.svelte';
   import { describeItem, describeLifelines, joinItemNames } from './sequence-labels.ts';
   import { findSpans, getSpacerName, type PlacedItem, placeItems } from './sequence-layout.ts';
+  import { ITEM_PADDING_PX, measurePart, measureViewport, type PartChoice } from './shown-part.ts';
 
   interface Props {
     readonly view: SequenceView;
@@ -32,12 +34,12 @@
     readonly heldControls?: Snippet<[frame: number, phase: 'request' | 'response']> | undefined;
     /** Shown after the last item. */
     readonly future?: Snippet | undefined;
+    /** The rows that an image has. */
+    readonly part?: PartChoice;
   }
 
   /** The grid line of the first lifeline, after the column of times. */
   const FIRST_LIFELINE_COLUMN = 2;
-  /** The blank space above and below an item's text. */
-  const ITEM_PADDING_PX = 2;
 
   const {
     view,
@@ -48,6 +50,7 @@
     onSelect,
     heldControls,
     future,
+    part = 'all',
   }: Props = $props();
   const draws = useLayers();
   const text = useText();
@@ -76,6 +79,14 @@
   const endRow = $derived(items.at(-1)?.endRow ?? 1);
   const stepRow = $derived(items.find(({ item }) => item.seq > (highlightAfterSeq ?? Infinity))?.row);
   const columns = $derived(heads.map((_, index) => getColumnWidth(index)).join(' '));
+  const crop = $derived(imageCapture.isActive && scroller ? measurePart(scroller, part) : undefined);
+  const isCropped = (index: number) => (crop && (index < crop.first || index > crop.last)) || undefined;
+
+  /** Returns the view with the rows that an image would have. */
+  export function getChosenView(): SequenceView {
+    const { first = 0, last = Infinity } = (scroller && measurePart(scroller, part)) ?? {};
+    return { ...view, items: view.items.slice(first, last + 1), omittedItems: view.omittedItems + first };
+  }
 
   $effect(() => {
     void followKey;
@@ -103,8 +114,7 @@
 
   /** Marks the items that extend under the participant headers or below the visible rows. */
   function markCoveredItems(element: HTMLElement): void {
-    const top = (element.firstElementChild?.getBoundingClientRect().bottom ?? 0) - ITEM_PADDING_PX;
-    const bottom = element.getBoundingClientRect().bottom + ITEM_PADDING_PX;
+    const { top, bottom } = measureViewport(element);
     const marks = [...element.querySelectorAll('.item, .time')];
     // Measure all items first, because each change would force a style recalculation.
     const measured = marks.map((mark) => ({ mark, box: mark.getBoundingClientRect() }));
@@ -170,6 +180,9 @@
   </div>
   <div
     class="rows"
+    class:cropped={crop}
+    style:--crop-top={crop && `${crop.top}px`}
+    style:--crop-bottom={crop && `${crop.bottom}px`}
     style:grid-template-rows="repeat({endRow}, auto) 1fr"
     bind:clientHeight={contentHeight}
     {@attach attachRovingTabindex}
@@ -200,7 +213,9 @@
         <div data-spacer={spacerName} style:grid-row={row - 1}></div>
       {/if}
       {#if item.kind === 'request' && draws('times')}
-        <span class="time mono" style:grid-row={row}>{formatTime(item.atMs - view.startedAtMs)}</span>
+        <span class="time mono" data-no-image={isCropped(index)} style:grid-row={row}
+          >{formatTime(item.atMs - view.startedAtMs)}</span
+        >
       {/if}
       <div
         class="item {shape}"
@@ -208,6 +223,7 @@
         class:forwarded={item.kind === 'verification'}
         class:after-marker={previous?.item.kind === 'marker' && previous.row === row}
         class:reply={to < from}
+        data-no-image={isCropped(index)}
         data-seq={playedSeqs[index]}
         data-towards={shape === 'arrow' ? (to < from ? 'left' : 'right') : undefined}
         style:grid-column={toColumn(placed)}
@@ -242,7 +258,7 @@
     {/each}
     <div data-spacer style:grid-row={endRow}></div>
     {#if future}
-      <div class="future" style:grid-row={endRow}>{@render future()}</div>
+      <div class="future" data-no-image={crop && true} style:grid-row={endRow}>{@render future()}</div>
     {/if}
   </div>
 </div>
@@ -274,7 +290,15 @@
     grid-template-columns: 4.5rem var(--columns);
   }
   .rows {
+    position: relative;
     row-gap: var(--row-gap);
+  }
+  /* The other rows keep their places, so that a transaction or a pause that began above the image continues in it. */
+  :global([data-image-copy]) .cropped {
+    align-content: start;
+    height: calc(var(--crop-bottom) + var(--row-gap));
+    margin-top: calc(var(--row-gap) - var(--crop-top));
+    overflow: hidden;
   }
   .heads {
     position: sticky;

@@ -109,6 +109,13 @@ export const sequenceEn = {
   'sequence.time': '{seconds} s',
   'sequence.earlier': '↑ earlier',
   'sequence.earlier.hint': 'Scroll up to see earlier events',
+  'sequence.part': 'Rows to include',
+  'sequence.part.visible': 'Visible rows',
+  'sequence.part.visible.hint': 'Only the rows that are on screen',
+  'sequence.part.selected': 'To selection',
+  'sequence.part.selected.hint': 'The rows on screen, the selected row, and those between them',
+  'sequence.part.all': 'All rows',
+  'sequence.part.all.hint': 'Also the rows that are scrolled out of view',
   'sequence.now': 'now',
   'sequence.expected': 'If no EndTxn arrives before the timeout, the coordinator aborts the transaction.',
 

@@ -108,6 +108,13 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.time': '{seconds}초',
   'sequence.earlier': '↑ 이전',
   'sequence.earlier.hint': '위로 스크롤하면 이전 이벤트를 볼 수 있습니다',
+  'sequence.part': '포함할 행',
+  'sequence.part.visible': '보이는 행',
+  'sequence.part.visible.hint': '지금 화면에 보이는 행만 담습니다',
+  'sequence.part.selected': '선택한 행까지',
+  'sequence.part.selected.hint': '화면에 보이는 행부터 선택한 행까지 담습니다',
+  'sequence.part.all': '모든 행',
+  'sequence.part.all.hint': '스크롤해야 보이는 행도 모두 담습니다',
   'sequence.now': '현재',
   'sequence.expected': '타임아웃 전에 EndTxn이 오지 않으면 코디네이터가 트랜잭션을 중단합니다.',
 

@@ -24,7 +24,10 @@ export interface SequenceLabel {
   readonly isFailure?: boolean;
 }
 
-type DrawnContents = Pick<SequenceView, 'items' | 'logs'>;
+type DrawnContents = Pick<SequenceView, 'items' | 'logs'> & {
+  /** The length of a record's label on an arrow, if it is not that of the window's diagram. */
+  readonly recordCharactersMax?: number;
+};
 
 const RECORD_CHARACTERS_MAX = 22;
 /** A value is usually long, and a log has room for only a few wide cells. */
@@ -71,7 +74,7 @@ export function formatRecord(
 ): string {
   const text = getLabels(view).format(
     record,
-    isCell && record.key === null ? CELL_CHARACTERS_MAX : RECORD_CHARACTERS_MAX,
+    isCell && record.key === null ? CELL_CHARACTERS_MAX : (view.recordCharactersMax ?? RECORD_CHARACTERS_MAX),
   );
   return hasMore && !text.endsWith('…') ? `${text}…` : text;
 }

@@ -9,13 +9,17 @@ import { placeItems } from './sequence-layout.ts';
  */
 const UNSAFE_CHARACTERS = /[^\p{L}\p{N} .,:=()/_×→–…-]|:(?! )|(?<=^(?:no)?wrap):/giu;
 
+/** Mermaid widens a diagram to fit its labels. */
+const RECORD_CHARACTERS_MAX = 64;
+
 /** Returns a sequence diagram in Mermaid's syntax. */
 export function formatMermaid(view: SequenceView, t: Translate): string {
   const lifelines = describeLifelines(view, t);
   const participants = lifelines.map((label, index) => `participant P${index} as ${formatLabel(label)}`);
   const notice = listOmissions(view, t).map((sentence) => `%% ${sentence}`);
+  const wide = { ...view, recordCharactersMax: RECORD_CHARACTERS_MAX };
   const statements = placeItems(view).map(({ item, shape, from, to }) => {
-    const label = formatLabel(describeItem(item, view, t));
+    const label = formatLabel(describeItem(item, wide, t));
     if (shape === 'arrow') return `P${from}${getArrow(item)}P${to}: ${label}`;
     return `Note over ${shape === 'band' ? `P0,P${lifelines.length - 1}` : `P${from}`}: ${label}`;
   });

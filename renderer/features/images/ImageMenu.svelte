@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A menu that copies or saves the enclosing diagram: the nearest `[data-image]` element, or else the section. */
   import ImageDown from '@lucide/svelte/icons/image-down';
+  import type { Snippet } from 'svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import Popover from '../../ui/overlays/Popover.svelte';
@@ -13,9 +14,11 @@
     readonly getTarget?: (() => HTMLElement | undefined) | undefined;
     /** Returns the diagram as Mermaid text. */
     readonly toMermaid?: (() => string) | undefined;
+    /** Choices that apply to all the commands. */
+    readonly options?: Snippet | undefined;
   }
 
-  const { name, getTarget, toMermaid }: Props = $props();
+  const { name, getTarget, toMermaid, options }: Props = $props();
   const { t } = useText();
   const images = useImages();
   let anchor: HTMLElement | undefined = $state();
@@ -37,6 +40,9 @@
       <IconButton {...props} size="small" icon={ImageDown} label={t('image.menu')} />
     {/snippet}
     <div class="items">
+      {#if options}
+        <div class="options">{@render options()}</div>
+      {/if}
       <button type="button" class="menu-item" onclick={() => run(images.copyPng)}>
         {t('image.copyPng')}
       </button>
@@ -60,5 +66,8 @@
   .items {
     display: grid;
     margin: -6px;
+  }
+  .options {
+    padding: 4px 4px 6px;
   }
 </style>

@@ -17,9 +17,11 @@
     /** Buttons at the start of the footer. */
     readonly tools?: Snippet | undefined;
     readonly toMermaid?: (() => string) | undefined;
+    /** The choices at the top of the image menu. */
+    readonly imageOptions?: Snippet | undefined;
   }
 
-  const { label, name, children, table, note, tools, toMermaid }: Props = $props();
+  const { label, name, children, table, note, tools, toMermaid, imageOptions }: Props = $props();
   const text = useText();
   const diagrams = useDiagrams();
 </script>
@@ -33,7 +35,7 @@
       {text.t(diagrams.isTable ? 'diagram.showDiagram' : 'diagram.showTable')}
     </Button>
     {#if !diagrams.isTable}
-      <ImageMenu {name} {toMermaid} />
+      <ImageMenu {name} {toMermaid} options={imageOptions} />
     {/if}
   </div>
 </figure>

@@ -11,8 +11,10 @@
   import { listOmissions } from '../../../drawings/sequence/sequence-labels.ts';
   import type { PlacedItem } from '../../../drawings/sequence/sequence-layout.ts';
   import { formatMermaid } from '../../../drawings/sequence/sequence-mermaid.ts';
+  import type { PartChoice } from '../../../drawings/sequence/shown-part.ts';
   import { formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
   import MessageControls from '../stepping/MessageControls.svelte';
@@ -34,12 +36,15 @@
   let showsPolling = $state(false);
   let expanded: readonly EventRange[] = [];
   let clickedKey: string | null = $state(null);
+  let grid: ReturnType<typeof SequenceGrid> | undefined = $state();
+  let partChoice: PartChoice = $state('visible');
   const diagram = useDiagrams().watch(
     () => scope,
     (current) => session.call('diagrams.sequence', { ...current, showsPolling, expanded }),
   );
   const view = $derived(diagram.value);
   const selectedKey = $derived(selection.current === null ? null : clickedKey);
+  const part = $derived(partChoice === 'selected' && selectedKey === null ? 'visible' : partChoice);
   const isLive = $derived(
     scope.source === undefined && scope.at === undefined && session.lab?.broker.state === 'running',
   );
@@ -128,16 +133,33 @@
   </button>
 {/snippet}
 
+{#snippet imageOptions()}
+  <SegmentedControl
+    label={text.t('sequence.part')}
+    options={(['visible', 'selected', 'all'] as const).map((value) => ({
+      value,
+      label: text.t(`sequence.part.${value}`),
+      title: text.t(`sequence.part.${value}.hint`),
+      disabled: value === 'selected' && selectedKey === null,
+    }))}
+    value={part}
+    onChange={(value) => (partChoice = value)}
+  />
+{/snippet}
+
 <DiagramFrame
   name="sequence"
-  toMermaid={view ? () => formatMermaid(view, text.t) : undefined}
+  toMermaid={view ? () => formatMermaid(grid?.getChosenView() ?? view, text.t) : undefined}
   label={text.t('sequence.name')}
   {table}
   {note}
+  {imageOptions}
 >
   {#if view}
     <SequenceGrid
+      bind:this={grid}
       {view}
+      {part}
       {followKey}
       isRecorded={scope.source !== undefined}
       highlightAfterSeq={null}
