@@ -37,7 +37,7 @@ interface Place {
 interface Content {
   readonly text: string;
   /** Empty if it keeps its ends. */
-  ranges: readonly Range[];
+  readonly ranges: Range[];
   preview: string;
 }
 
@@ -52,39 +52,53 @@ export function previewAmong(texts: readonly string[], form: keyof typeof ENDS =
   const contents = texts.map((text): Content => ({ text, ranges: [], preview: text }));
   const long = contents.filter(({ text }) => text.length > start + end);
   const keep = (content: Content, added: readonly Range[]) => {
-    const { text } = content;
-    content.ranges = [...content.ranges, ...added];
-    content.preview = content.ranges[0]
-      ? joinRanges(text, [[0, Math.min(KEPT.start, findWordEnd(text, 0))], ...content.ranges])
-      : joinRanges(text, [
-          [0, start],
-          [text.length - end, text.length],
-        ]);
+    const { text, ranges } = content;
+    if (ranges.length === 0 && added.length > 0) ranges.push([0, Math.min(KEPT.start, findWordEnd(text, 0))]);
+    ranges.push(...added);
+    content.preview = joinRanges(
+      text,
+      ranges.length > 0
+        ? ranges
+        : [
+            [0, start],
+            [text.length - end, text.length],
+          ],
+    );
   };
-  for (const content of long) keep(content, []);
   const places = form === 'text' ? findPlaces(long.map(({ text }) => text)) : [];
   const readable = places.filter(({ isReadable }) => isReadable).slice(0, PLACES_MAX);
-  const found = long.map(({ text }) => readable.flatMap((place) => locate(text, place)));
+  const found = long.map(({ text }) =>
+    readable.map((place) => locate(text, place)).filter((range) => range !== undefined),
+  );
   const isInEnds = ({ text }: Content, index: number) =>
     found[index]?.every(([from, to]) => to <= start || from >= text.length - end);
-  if (long.every(isInEnds) && listAlike(long).length === 0) return contents.map(({ preview }) => preview);
-
+  if (long.every(isInEnds)) {
+    for (const content of long) keep(content, []);
+    if (listAlike(long).length === 0) return contents.map(({ preview }) => preview);
+  }
   for (const [index, content] of long.entries()) keep(content, found[index] ?? []);
-  // Every text gets the ID or none does, because the window compares the words of previews by their index.
+  let alike = listAlike(long);
   const id = places.find(({ isReadable }) => !isReadable);
-  if (id && listAlike(long).length > 0) for (const content of long) keep(content, locate(content.text, id));
-  for (let round = 0; round < ROUNDS_MAX; round++)
-    for (const group of listAlike(long)) {
-      const offsets = group.map(({ text }) => countShared(text, group[0]?.text ?? ''));
+  if (id && alike.length > 0) {
+    // Every text gets the ID, because the window compares the words of previews by their index.
+    for (const content of long) {
+      const range = locate(content.text, id);
+      if (range) keep(content, [range]);
+    }
+    alike = listAlike(long);
+  }
+  for (let round = 0; round < ROUNDS_MAX && alike.length > 0; round++) {
+    for (const group of alike) {
+      const model = group[0]?.text ?? '';
+      const offsets = group.map(({ text }) => (text === model ? Infinity : countShared(text, model)));
       const first = offsets.reduce((least, offset) => Math.min(least, offset));
       for (const [index, content] of group.entries()) {
-        const own = content.text === group[0]?.text ? first : (offsets[index] ?? first);
-        keep(
-          content,
-          [first, own].map((offset) => surround(offset, form)),
-        );
+        const own = content.text === model ? first : (offsets[index] ?? first);
+        keep(content, [surround(first, form), surround(own, form)]);
       }
     }
+    alike = listAlike(long);
+  }
   return contents.map(({ preview }) => preview);
 }
 
@@ -129,13 +143,13 @@ function listWords(text: string): [lead: string, word: string][] {
 }
 
 /** Returns the range of a text's word at a place, with the end of its lead and the character that closes it. */
-function locate(text: string, { lead, shared, isReadable }: Place): Range[] {
+function locate(text: string, { lead, shared, isReadable }: Place): Range | undefined {
   const leadStart = text.indexOf(lead);
-  if (leadStart < 0) return [];
+  if (leadStart < 0) return undefined;
   const at = leadStart + lead.length;
   const from = shared > KEPT.before ? at + shared - KEPT.before : Math.max(leadStart, at - KEPT.before);
   const to = at + shared + (isReadable ? KEPT.after : KEPT.afterId);
-  return [[from, Math.min(to, findWordEnd(text, at) + 1)]];
+  return [from, Math.min(to, findWordEnd(text, at) + 1)];
 }
 
 /** Returns the end of the first word from an index on. A very long word counts as several. */
@@ -151,11 +165,12 @@ function surround(offset: number, form: keyof typeof ENDS): Range {
   return [Math.max(0, at - before), at + KEPT.after];
 }
 
-function joinRanges(text: string, ranges: readonly Range[]): string {
+/** Sorts the ranges, and joins their characters. */
+function joinRanges(text: string, ranges: Range[]): string {
   // Never cut before the second half of a surrogate pair.
   const align = (at: number) => ((text.charCodeAt(at) & 0xfc00) === 0xdc00 ? at + 1 : at);
   let [joined, end] = ['', 0];
-  for (const [from, to] of ranges.toSorted(([a], [b]) => a - b)) {
+  for (const [from, to] of ranges.sort((a, b) => a[0] - b[0])) {
     if (to <= end) continue;
     // An ellipsis for one or two characters would save nothing.
     const start = from <= end + 2 ? end : align(from);

@@ -20,7 +20,8 @@ const NO_OP_TASK = { yieldIfDue: () => undefined, setRemaining: () => undefined 
 
 /**
  * Yields a report for each partition at `path`, without writing or locking anything. For a directory, auxiliary files
- * are validated too. An unreadable file is noted in its partition's report. `decodesPayloads` adds `RecordReport.decoded`.
+ * are validated too. An unreadable file is noted in its partition's report. `decodesPayloads` adds `RecordReport.decoded`, and
+ * previews long contents among their neighbours.
  * @throws {NotALogError} If the path is unreadable or contains no Kafka files.
  * @throws {TaskCancelledError}
  */

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
@@ -40,6 +41,18 @@ test('draws a lost ACK and a held EndTxn, and opens their marks', async ({ page,
   await page.getByRole('button', { name: 'Crash broker' }).click();
   await page.getByRole('button', { name: /^Start (the )?broker/ }).click();
   await expect(mark('The broker started')).toBeInViewport();
+
+  const save = async (part: string) => {
+    await diagram.getByRole('button', { name: 'Copy or save as image' }).click();
+    await page.getByRole('radio', { name: part }).click();
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save as SVG' }).click();
+    const svg = readFileSync(await (await download).path(), 'utf8');
+    return ['InitProducerId', 'ACK lost', 'The broker started'].filter((text) => svg.includes(text));
+  };
+  expect(await save('Visible rows')).toEqual(['The broker started']);
+  expect(await save('To selection')).toEqual(['ACK lost', 'The broker started']);
+  expect(await save('All rows')).toHaveLength(3);
 
   await page.keyboard.press('l');
   await expect(diagram.getByRole('row', { name: /ACK lost/ })).toHaveCount(1);

@@ -25,7 +25,8 @@ const FRAME_HEADER_SIZE = 5;
 const PLAUSIBLE_SCHEMA_ID_MAX = 1 << 24;
 const GUID_HEADER_SIZE = 17;
 const LONG_SIZE = 8;
-const PREVIEW_LENGTH_MAX = 200;
+/** The length up to which `inspect` prints a decoded key or value whole. */
+export const PREVIEW_LENGTH_MAX = 200;
 
 /** Returns the contexts of a record's key and value. Confluent's serializers can put the byte 1 and the schema's GUID in a header. */
 export function toPayloadContexts(

@@ -17,10 +17,11 @@ import { type LogPosition, walkBatches } from '../pages/walk-batches.ts';
 import {
   decodePayload,
   type PayloadContext,
+  PREVIEW_LENGTH_MAX,
   previewPayload,
   toPayloadContexts,
 } from '../payload/decode-payload.ts';
-import { previewContents, readContent } from '../payload/preview-contents.ts';
+import { type Content, previewContents, readContent } from '../payload/preview-contents.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import {
   decodeBatch,
@@ -36,7 +37,12 @@ import { formatCoordinatorValue } from '../stored/summarize-coordinator-record.t
 import type { PartitionCopy, RecordStatus } from '../views/log-views.ts';
 
 /** The number of consecutive records whose whole contents are compared, which limits the memory that they take as text. */
-const NEIGHBOURS_MAX = 5000;
+const NEIGHBOURS_MAX = 1000;
+/** No `preview` of this many bytes is cut. */
+const WHOLE_BYTES_MAX = 32;
+
+/** The previews of long keys and values, by their bytes. */
+type Previews = ReadonlyMap<Buffer | null, string | undefined>;
 
 /** A record with its transaction status. */
 export interface RecordReport {
@@ -56,7 +62,7 @@ export interface RecordReport {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: readonly (readonly [string, string | null])[];
-  /** The key and value as one line each, if either is in a recognised binary format or its preview is cut. */
+  /** The key and value as one line each, if either is in a recognised binary format. */
   readonly decoded?: Pick<RecordReport, 'key' | 'value'>;
   /** Set only for markers. */
   readonly coordinatorEpoch?: number;
@@ -222,37 +228,49 @@ function reportRecords(
   transactions: ReadonlyMap<InspectedBatch, ScannedTransaction>,
   context: PayloadContext | undefined,
 ): RecordReport[] {
-  const rows = batches.flatMap((batch) =>
-    batch.records.map((record) => ({
-      record,
-      report: reportRecord(batch, record, transactions.get(batch), context),
-    })),
-  );
-  if (context === undefined || findRecordSchemas(context.topic)) return rows.map(({ report }) => report);
-  for (const part of ['key', 'value'] as const) {
-    const cut = rows.filter(({ report }) => (report.decoded ?? report)[part]?.endsWith('…'));
-    for (let first = 0; first < cut.length; first += NEIGHBOURS_MAX) {
-      const group = cut.slice(first, first + NEIGHBOURS_MAX).flatMap((row) => {
-        const { [part]: bytes, headers } = row.record;
-        return bytes ? { row, content: readContent(bytes, toPayloadContexts(context, headers)[part]) } : [];
-      });
-      const previews = previewContents(group.map(({ content }) => content));
-      for (const { row, content } of group) {
-        const { key, value } = row.report.decoded ?? row.report;
-        row.report = { ...row.report, decoded: { key, value, [part]: previews.get(content) } };
-      }
-    }
+  const rows = batches.flatMap((batch) => batch.records.map((record) => ({ batch, record })));
+  const reports: RecordReport[] = [];
+  for (let first = 0; first < rows.length; first += NEIGHBOURS_MAX) {
+    const neighbours = rows.slice(first, first + NEIGHBOURS_MAX);
+    const previews = previewLong(neighbours, context);
+    for (const { batch, record } of neighbours)
+      reports.push(reportRecord(batch, record, transactions.get(batch), { context, previews }));
   }
-  return rows.map(({ report }) => report);
+  return reports;
+}
+
+/** Previews the long keys and values of a report for a reader. Without a context, the previews keep the form of `--json`. */
+function previewLong(
+  rows: readonly { readonly record: InspectedRecord }[],
+  context: PayloadContext | undefined,
+): Previews {
+  const previews = new Map<Buffer | null, string | undefined>();
+  if (context === undefined || findRecordSchemas(context.topic)) return previews;
+  for (const part of ['key', 'value'] as const) {
+    const contents = new Map<Buffer, Content>();
+    for (const { record } of rows) {
+      const bytes = record[part];
+      if (bytes === null || bytes.length <= WHOLE_BYTES_MAX) continue;
+      const content = readContent(bytes, toPayloadContexts(context, record.headers)[part]);
+      const { prefix, text, form } = content;
+      // A line has room for more of a decoded value than a drawing has.
+      if (prefix && form === 'text' && prefix.length + text.length <= PREVIEW_LENGTH_MAX)
+        previews.set(bytes, prefix + text);
+      else contents.set(bytes, content);
+    }
+    const chosen = previewContents([...contents.values()]);
+    for (const [bytes, content] of contents) previews.set(bytes, chosen.get(content));
+  }
+  return previews;
 }
 
 function reportRecord(
   batch: InspectedBatch,
   record: InspectedRecord,
   transaction: ScannedTransaction | undefined,
-  context: PayloadContext | undefined,
+  { context, previews }: { readonly context: PayloadContext | undefined; readonly previews: Previews },
 ): RecordReport {
-  const decoded = batch.control ? undefined : context && decodeRecord(record, context);
+  const decoded = batch.control ? undefined : context && decodeRecord(record, context, previews);
   const control = readControlStatus(batch);
   return {
     offset: record.offset,
@@ -266,8 +284,8 @@ function reportRecord(
     timestamp: record.timestamp,
     keySize: record.key?.length ?? -1,
     valueSize: record.value?.length ?? -1,
-    key: preview(record.key),
-    value: preview(record.value),
+    key: previews.get(record.key) ?? preview(record.key),
+    value: previews.get(record.value) ?? preview(record.value),
     headers: record.headers.map(({ key, value }) => [key, preview(value)]),
     ...(decoded && { decoded }),
     ...(control?.coordinatorEpoch == null ? {} : { coordinatorEpoch: control.coordinatorEpoch }),
@@ -277,6 +295,7 @@ function reportRecord(
 function decodeRecord(
   { key, value, headers }: InspectedRecord,
   context: PayloadContext,
+  previews: Previews,
 ): RecordReport['decoded'] {
   const schemas = findRecordSchemas(context.topic);
   const stored = schemas && key && decodeCoordinatorRecord(schemas, { key, value });
@@ -287,7 +306,10 @@ function decodeRecord(
     };
   const { key: ofKey, value: ofValue } = toPayloadContexts(context, headers);
   if (!decodePayload(key, ofKey) && !decodePayload(value, ofValue)) return undefined;
-  return { key: previewPayload(key, ofKey), value: previewPayload(value, ofValue) };
+  return {
+    key: previews.get(key) ?? previewPayload(key, ofKey),
+    value: previews.get(value) ?? previewPayload(value, ofValue),
+  };
 }
 
 /**

@@ -26,7 +26,9 @@ export function findDifferences(texts: readonly string[]): Map<string, readonly 
     const token = chooseToken(group);
     const byWord = groupBy(group, ({ tokens }) => tokens[token] ?? '');
     const words = [...byWord.keys()].sort();
-    const first = countShared(words[0] ?? '', words.at(-1) ?? '');
+    const start = countShared(words[0] ?? '', words.at(-1) ?? '');
+    // If one word only continues another, as `**` does `*`, their last characters can read alike.
+    const first = start === words[0]?.length ? 0 : start;
     words.forEach((word, index) => {
       const shared = [index - 1, index + 1].map((each) => countShared(word, words[each] ?? ''));
       const members = byWord.get(word) ?? [];

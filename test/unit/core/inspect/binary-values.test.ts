@@ -66,7 +66,7 @@ test('shows the middle in which long values differ, except in JSON', async () =>
     ['01', '02'].map((byte) => expect.stringMatching(`^0xf+…ffff${byte}ff…+f+…$`)),
   );
   for await (const { records } of inspect(disk, `${directory}/orders-0`))
-    expect(records[0]).not.toHaveProperty('decoded');
+    expect(records[0]?.value).toBe(`${createEvent('CREATED', 5000, 0).slice(0, 64)}…`);
 });
 
 test('shows only plausible counts and IDs as numbers', async () => {

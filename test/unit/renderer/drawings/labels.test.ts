@@ -63,6 +63,16 @@ describe('Labels', () => {
     );
   });
 
+  it('tells apart texts that differ in the length of a run', () => {
+    const texts = [1, 2, 3].map((stars) => `customer review rating ${'*'.repeat(stars)}`);
+    const { fit } = new Labels(texts, 'content');
+    expect(texts.map((text) => fit(text, 11, COLUMNS))).toEqual([
+      'customer… *',
+      'custome… **',
+      'custom… ***',
+    ]);
+  });
+
   it('never splits an emoji or the notation of an invisible character', () => {
     expect(fitText('ab👨‍👩‍👧cdefghijk', 4, COLUMNS)).toBe('ab…');
     expect(fitText('👨‍👩‍👧cdefghijk', 5, COLUMNS)).toBe('👨‍👩‍👧c…');
@@ -81,6 +91,7 @@ describe('Labels', () => {
       '주문',
       '😀',
       '-',
+      '*',
       '.',
       '":"',
       ' ',
