@@ -65,11 +65,11 @@ describe('Labels', () => {
 
   it('tells apart texts that differ in the length of a run', () => {
     const texts = [1, 2, 3].map((stars) => `customer review rating ${'*'.repeat(stars)}`);
-    const { fit } = new Labels(texts, 'content');
-    expect(texts.map((text) => fit(text, 11, COLUMNS))).toEqual([
-      'customer… *',
-      'custome… **',
-      'custom… ***',
+    const { fit: shorten } = new Labels(texts, 'content');
+    expect(texts.map((text) => shorten(text, 11, COLUMNS))).toEqual([
+      '…rating *',
+      '…rating **',
+      '…rating ***',
     ]);
   });
 
