@@ -87,8 +87,14 @@
       const seq = linked.get(toNode(lane)) ?? 0;
       return view.messages.length > 0 ? seq + Number(isBlocked(lane)) : Math.sign(seq);
     };
+    // A second instance has no messages of its own, but has ended a transaction.
+    const hasMarker = (lane: LaneView) =>
+      Number(isShared && view.links.some(({ to, kind }) => kind === 'marker' && to === toNode(lane)));
     const ranked = lanes.toSorted(
-      (a, b) => rank(b) - rank(a) || Math.sign(b.logEndOffset) - Math.sign(a.logEndOffset),
+      (a, b) =>
+        rank(b) - rank(a) ||
+        hasMarker(b) - hasMarker(a) ||
+        Math.sign(b.logEndOffset) - Math.sign(a.logEndOffset),
     );
     // The chosen partition is drawn first, directly below the tiles, because the last lane can be scrolled out of view.
     const getOrder = ({ partition }: LaneView) => (partition === chosen ? -1 : partition);
