@@ -49,7 +49,7 @@ const en = {
   destinations: 'The topics and partitions that the records name are ignored.',
   acks: 'With acks=0, latency ends when the request is written.',
   newProducer:
-    'Each round starts like a new producer, whose batches grow as it learns the compression ratio.',
+    'Each round starts like a new producer, whose batches grow as it learns the compression ratio, so sizes vary by a few percent, as with the Java client.',
   queued: 'At full speed, latency is mostly time in the queue.',
   times:
     'The times are those of the built-in client and broker on this computer, and do not predict a production cluster.',
@@ -101,7 +101,8 @@ const ko: typeof en = {
   alike: '패턴으로 만든 레코드는 서로 비슷해서 실제 데이터보다 잘 압축됩니다.',
   destinations: '레코드에 지정된 토픽과 파티션은 무시했습니다.',
   acks: 'acks=0의 지연 시간은 요청을 쓸 때까지의 시간입니다.',
-  newProducer: '매회 새 프로듀서처럼 시작하며, 프로듀서가 압축비를 파악할수록 배치가 커집니다.',
+  newProducer:
+    '매회 새 프로듀서처럼 시작하며, 압축비를 파악할수록 배치가 커지므로 Java 클라이언트와 마찬가지로 크기가 몇 퍼센트씩 달라집니다.',
   queued: '최대 속도에서는 지연 시간의 대부분이 큐에서 기다린 시간입니다.',
   times:
     '시간은 이 컴퓨터에서 내장 클라이언트와 브로커로 잰 값이며, 운영 클러스터의 성능을 예측하지 않습니다.',

@@ -1,5 +1,6 @@
 /** Turns a comparison into the sentences and the table that the window, the command line and the exports show. */
 import { formatMessage } from '#core/base/format-message.ts';
+import { groupBy } from '#core/base/group-by.ts';
 import type { ScenarioLanguage } from '../views/scenario-text.ts';
 import { COMPARE_ROUNDS, type CompareRow, type CompareView } from './compare-contract.ts';
 import { COMPARE_TEXT, type CompareTextKey } from './compare-text.ts';
@@ -97,18 +98,27 @@ function conclude(writer: Writer): readonly string[] {
     if (row.failed > 0) return say('failed', { ...params, errors: row.errors.join(', ') || 'none' });
     return row.records.max > workload.records ? say('duplicated', params) : [];
   });
-  const stored = rows.filter(({ records }) => records.min > 0);
+  const stored = rows.filter(({ failed }) => failed === 0);
   const unfilled = stored.filter(({ ratio }) => ratio === null).map((row) => ({ row }));
   const untimed = stored.some(({ latencyMs }) => latencyMs === null) ? [say('untimed')] : [];
   // The sizes of a few records say nothing about those of full batches, so they get no verdict.
   if (unfilled.length > 0 && unfilled.length === stored.length)
     return [...failures, say('unfilled'), ...untimed];
   const rankings = rankRows(view);
-  const same = rankings.filter(({ worst }) => !worst).map(({ metric }) => say('metric', { metric }));
+  const same = rankings.filter(({ worst }) => !worst);
+  const tied = rankings.filter(({ worst, leaders }) => worst && leaders.length > 1);
+  const listMetrics = (group: readonly Ranking[]) =>
+    join(
+      group.map(({ metric }) => say('metric', { metric })),
+      'disjunction',
+    );
   return [
     ...failures,
     ...rankings.flatMap((ranking) => describeRanking(writer, ranking)),
-    ...(same.length > 0 ? [say('same', { metrics: join(same, 'disjunction') })] : []),
+    ...[...groupBy(tied, ({ leaders }) => name(...leaders))].map(([names, group]) =>
+      say('tied', { names, metrics: listMetrics(group) }),
+    ),
+    ...(same.length > 0 ? [say('same', { metrics: listMetrics(same) })] : []),
     ...(rankings.length === 0 ? [say('nothingToCompare')] : []),
     ...(unfilled.length > 0 ? [say('unfilledWith', { names: name(...unfilled) })] : []),
     ...untimed,
@@ -129,13 +139,10 @@ function describeRanking({ view, say, name }: Writer, ranking: Ranking): readonl
   const params = { metric, name: name(best) };
   if (leaders.length === 1)
     return [say('best', { ...params, figure: figure(best), worst: name(worst), worstFigure: figure(worst) })];
-  return [
-    say('worse', { ...params, names: name(...others) }),
-    say('tied', { names: name(...leaders), metrics: say('metric', { metric }) }),
-  ];
+  return [say('worse', { ...params, names: name(...others) })];
 }
 
-function describeWorkload({ view, say, join, name }: Writer): string {
+function describeWorkload({ view, say, join }: Writer): string {
   const { plan, workload, producer, ignoredKeys, rows } = view;
   const { kind, fileName, listed, bytes } = workload;
   const isWhole = kind === 'pattern' || workload.records === listed;
@@ -156,7 +163,7 @@ function describeWorkload({ view, say, join, name }: Writer): string {
         }),
     ...(ignoredKeys.length > 0 ? [say('ignored', { keys: join(ignoredKeys) })] : []),
     ...(workload.hasDestinations ? [say('destinations')] : []),
-    ...rows.flatMap((row) => row.configNotes.map((note) => `${name({ row })}: ${note}`)),
+    ...new Set(rows.flatMap(({ configNotes }) => configNotes)),
   ].join(' ');
 }
 

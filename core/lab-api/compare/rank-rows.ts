@@ -6,7 +6,7 @@ import type { CompareRow, CompareView } from './compare-contract.ts';
  * The gap that two ranges need, as a factor. Disjoint ranges are not enough: that happens by chance once in 126 pairs, a table has
  * dozens of pairs, and one process can be a little faster than its twin in every round.
  */
-const GAPS = { bytesOnDisk: 1.02, batches: 1.1, latencyMs: 1.1, recordsPerSecond: 1.1 };
+const GAPS = { bytesOnDisk: 1.03, batches: 1.1, latencyMs: 1.1, recordsPerSecond: 1.1 };
 /** Smaller differences in latency come from the scheduler. */
 const LATENCY_GAP_MS = 0.2;
 

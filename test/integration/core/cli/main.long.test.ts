@@ -18,6 +18,7 @@ describe('usage errors', () => {
     ['a version that does not exist', ['demo', '--transaction-version', '3'], '1, 2'],
     ['an invalid port', ['lab', '--port', '99999'], 'port'],
     ['a missing argument', ['inspect'], 'path'],
+    ['a setting without values', ['compare', '--records', 'a', '--vary', 'acks'], '--vary acks'],
     ['an unknown scenario', ['scenario', 'run', 'no-such-scenario'], '"no-such-scenario"'],
     ['no scenario at all', ['scenario', 'run'], '--all'],
   ])('prints a one-line error and exits with status 2 for %s', async (_, args, expectedText) => {

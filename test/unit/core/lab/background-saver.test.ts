@@ -29,6 +29,18 @@ test.each([
   expect(starts).toEqual(expected);
 });
 
+test('saves only after the last hold has ended', async () => {
+  const { clock, saver, starts } = createSaver(1_000);
+  saver.request();
+  for (const release of [saver.hold(), saver.hold()]) {
+    saver.request();
+    await clock.advance(100_000);
+    release();
+  }
+  await clock.advance(100_000);
+  expect(starts).toEqual([210]);
+});
+
 test.each([
   ['succeeded', 1],
   ['failed', 2],

@@ -1,0 +1,125 @@
+import Papa from 'papaparse';
+import { describe, expect, test } from 'vitest';
+import type { CompareRow, CompareView } from '#core/lab-api/compare/compare-contract.ts';
+import { describeComparison } from '#core/lab-api/compare/describe-comparison.ts';
+import { formatComparisonCsv, formatComparisonMarkdown } from '#core/lab-api/compare/format-comparison.ts';
+
+const range = (min: number, max = min) => ({ min, max, median: (min + max) / 2 });
+
+function createRow(value: string, changes: Partial<CompareRow> = {}): CompareRow {
+  return {
+    value,
+    records: range(5_000),
+    batches: range(60),
+    requests: range(60),
+    bytesOnDisk: range(1_000_000),
+    recordsPerBatch: range(83),
+    ratio: range(1),
+    latencyMs: range(10, 14),
+    recordsPerSecond: range(40_000, 50_000),
+    failed: 0,
+    errors: [],
+    configNotes: [],
+    ...changes,
+  };
+}
+
+function createView(setting: string, rows: readonly CompareRow[], fileName = 'orders.jsonl'): CompareView {
+  return {
+    plan: { setting, values: rows.map(({ value }) => value), partitions: 2, rate: 0 },
+    producer: { process: 'A', label: 'A', isTransactional: true },
+    workload: {
+      kind: 'list',
+      fileName,
+      records: 5_000,
+      bytes: 950_000,
+      listed: 5_000,
+      hasDestinations: true,
+    },
+    config: { 'batch.size': '16384' },
+    ignoredKeys: ['send.buffer.bytes'],
+    rows,
+  };
+}
+
+/** Returns the English conclusion, and checks that the Korean one has as many sentences. */
+function conclude(setting: string, ...rows: readonly CompareRow[]): readonly string[] {
+  const view = createView(setting, rows);
+  const { headline, findings } = describeComparison(view, 'en');
+  expect(describeComparison(view, 'ko').findings).toHaveLength(findings.length);
+  return [headline, ...findings];
+}
+
+const compressed = (ratio: number) => ({ ratio: range(ratio), bytesOnDisk: range(1_000_000 / ratio) });
+
+describe('the conclusion', () => {
+  test('names the codecs that compress best, and those that are clearly slower', () => {
+    const slow = { latencyMs: range(30, 40), recordsPerSecond: range(10_000, 20_000) };
+    expect(
+      conclude(
+        'compression.type',
+        createRow('none'),
+        createRow('gzip', { ...compressed(5.5), ...slow }),
+        createRow('zstd', compressed(5.6)),
+      ),
+    ).toEqual([
+      'gzip and zstd store these records in 18 % of their uncompressed size.',
+      'Latency is higher with gzip than with none.',
+      'Throughput is lower with gzip than with none.',
+      'Between gzip and zstd, there is no clear difference in bytes on disk.',
+      'Between none and zstd, there is no clear difference in latency or throughput.',
+    ]);
+  });
+
+  test.each([
+    ['overlap', { latencyMs: range(13, 90) }],
+    ['are barely disjoint', { latencyMs: range(15, 16), recordsPerSecond: range(52_000, 53_000) }],
+    ['differ by a few bytes', { bytesOnDisk: range(1_010_000), batches: range(63) }],
+  ])('finds no clear difference between ranges that %s', (_, changes) => {
+    expect(conclude('linger.ms', createRow('5'), createRow('5', changes))).toEqual([
+      'There is no clear difference in latency, throughput, the number of batches or bytes on disk.',
+    ]);
+  });
+
+  test('gives the figures of a clear difference', () => {
+    expect(conclude('linger.ms', createRow('100', { latencyMs: range(50, 60) }), createRow('0'))[0]).toBe(
+      'linger.ms=0 has the lowest latency: 12.0 ms, against 55.0 ms with linger.ms=100.',
+    );
+  });
+
+  test('begins with failed records, and does not let their row win', () => {
+    const failing = { failed: 7, errors: ['RecordTooLargeException'], bytesOnDisk: range(10) };
+    expect(conclude('max.request.size', createRow('200', failing), createRow('9000'))).toEqual([
+      'With max.request.size=200, 7 of 5,000 records failed (RecordTooLargeException), so it is not compared.',
+      'A comparison needs two values that store all records.',
+    ]);
+  });
+
+  test('gives no verdict on a few records', () => {
+    const empty = { ratio: null, recordsPerBatch: null, latencyMs: null, recordsPerSecond: null };
+    const rows = [createRow('none', empty), createRow('zstd', { ...compressed(3), ...empty })];
+    expect(conclude('compression.type', ...rows)).toEqual([
+      expect.stringContaining('too few records to fill a batch'),
+      expect.stringContaining('too few records to time'),
+    ]);
+  });
+});
+
+test('states the workload', () => {
+  expect(describeComparison(createView('acks', [createRow('0')]), 'en').notes[0]).toBe(
+    '5,000 records from orders.jsonl (950,000 bytes), sent to 2 partitions as fast as possible, then flushed. Medians of 5 rounds. ' +
+      "Producer A's other settings, without its transactional.id: batch.size=16384. The built-in client ignores send.buffer.bytes. " +
+      'The topics and partitions that the records name are ignored.',
+  );
+});
+
+test("keeps the user's text as text in Markdown and CSV", () => {
+  const view = createView('acks', [createRow('=1|2'), createRow('=1|2')], '<b>[a](http://b)\n# *.csv');
+  const text = describeComparison(view, 'en');
+  const markdown = formatComparisonMarkdown(text);
+  expect(markdown).toContain('| =1\\|2 #2 | 1,000,000 | 1.00 | 60 | 83 | 60 | 12.0 (10.0–14.0) |');
+  expect(markdown).toContain('\\<b\\>\\[a\\](http\\://b) # \\*.csv');
+  const { data } = Papa.parse(formatComparisonCsv(view, text), { header: true, skipEmptyLines: true });
+  const row = { setting: 'acks', value: "'=1|2", bytesOnDisk: '1000000', latencyMsMax: '14' };
+  expect(data).toMatchObject([row, row]);
+});
