@@ -152,12 +152,11 @@ for (const [family, texts] of Object.entries(FAMILIES))
               : expectOneDuplicate(labels),
         );
         const table = page.getByRole('grid', { name: 'Records of orders-0' });
-        if (family !== EQUAL_PREVIEWS)
-          await expectVisible(
-            'Records',
-            await locateColumn(table, use === 'keys' ? 'key' : 'value'),
-            (labels) => expectOneDuplicate(labels.toReversed()),
-          );
+        await expectVisible(
+          'Records',
+          await locateColumn(table, use === 'keys' ? 'key' : 'value'),
+          (labels) => expectOneDuplicate(labels.toReversed()),
+        );
 
         await openExportedPage(page);
         await expectVisible('the exported page’s lane', cells, expectNoDuplicate);

@@ -37,7 +37,7 @@
   let expanded: readonly EventRange[] = [];
   let clickedKey: string | null = $state(null);
   let grid: ReturnType<typeof SequenceGrid> | undefined = $state();
-  let partChoice: PartChoice = $state('visible');
+  let partChoice = $state<PartChoice>('visible');
   const diagram = useDiagrams().watch(
     () => scope,
     (current) => session.call('diagrams.sequence', { ...current, showsPolling, expanded }),
