@@ -390,9 +390,7 @@ export const labContract = {
   'producers.send': command(object({ ...processRef.entries, ...records })).returns<ProcessView>(),
   'producers.flush': command(processRef).returns<ProcessView>(),
   /** Sends the producer's records at its rate until its list ends, each time in a transaction if the producer is transactional. */
-  'producers.startAuto': command(
-    object({ ...processRef.entries, ...records, perSecond: optional(rate) }),
-  ).returns<null>(),
+  'producers.startAuto': command(processRef).returns<null>(),
   'producers.stopAuto': command(processRef).returns<null>(),
   /** Kills the process after the records of its next auto-mode transaction are acknowledged, before the commit. */
   'producers.killInTransaction': command(processRef).returns<ProcessView>(),

@@ -89,7 +89,7 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       ),
     'producers.sendTombstone': ({ process: id }) => act(id, 'send', sendTombstone),
     'producers.flush': ({ process: id }) => act(id, 'send', (process) => process.command({ kind: 'flush' })),
-    'producers.startAuto': (input) => startAuto(lab, input),
+    'producers.startAuto': ({ process: id }) => startAuto(lab, processes.get(id)),
     'producers.stopAuto': ({ process: processId }) =>
       processes.get(processId).setAuto({ transactionsPerSecond: 0 }),
     'producers.killInTransaction': ({ process: id }) =>
@@ -145,20 +145,12 @@ function sendTombstone(process: LabProcess): Promise<unknown> {
   );
 }
 
-async function startAuto(
-  lab: Lab,
-  { process: id, count, perSecond, template }: InputOf<'producers.startAuto'>,
-): Promise<void> {
-  const process = lab.processes.get(id);
-  const { settings } = process;
-  const pattern =
-    template ?? (count === undefined && !settings.list && !settings.template ? DEFAULT_TEMPLATE : undefined);
-  if (pattern) await setPattern(lab, process, pattern);
+async function startAuto(lab: Lab, process: LabProcess): Promise<void> {
+  const { list, template, autoRate } = process.settings;
+  // Without a pattern, the process would send the sample orders of a script.
+  if (!list && !template) await setPattern(lab, process, DEFAULT_TEMPLATE);
   checkNextRecords(lab, process);
-  process.setAuto({
-    transactionsPerSecond: perSecond ?? (settings.autoRate || 1),
-    recordsPerTransaction: count ?? settings.recordsPerTransaction,
-  });
+  process.setAuto({ transactionsPerSecond: autoRate || 1 });
 }
 
 async function configure(lab: Lab, process: LabProcess, changed: ProducerSettings): Promise<LabProcess> {
