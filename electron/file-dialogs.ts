@@ -109,7 +109,7 @@ export function registerDialogHandlers(window: BrowserWindow): void {
   });
   ipcMain.handle('fencepost:saveText', async (event, name: unknown, kind: unknown, text: unknown) => {
     if (!isFromPage(event, window) || typeof name !== 'string' || typeof text !== 'string') return;
-    if (kind !== 'svg' && kind !== 'html') return;
+    if (kind !== 'svg' && kind !== 'html' && kind !== 'csv') return;
     const chosen = await chooseSavePath(window, `${name}.${kind}`);
     if (chosen !== null) await saveText(chosen, kind, text);
   });

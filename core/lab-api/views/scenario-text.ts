@@ -35,6 +35,8 @@ export type ScenarioText = {
     readonly [chart: string]: {
       readonly title: string;
       readonly unit: string;
+      /** The load that was measured, in full sentences. */
+      readonly workload?: string;
       /** Translations of the bar labels that are not Kafka identifiers. */
       readonly bars?: { readonly [label: string]: string };
     };

@@ -9,8 +9,8 @@ export interface DesktopApi {
   readonly chooseTarget: (name: string) => Promise<string | null>;
   /** Shows a path that `chooseTarget` returned in the file manager. Any other path is ignored. */
   readonly showInFolder: (path: string) => void;
-  /** Shows the native save dialog and writes an image or a web page, whose extension it adds to `name`. */
-  readonly saveText: (name: string, kind: 'svg' | 'html', text: string) => Promise<void>;
+  /** Shows the native save dialog and writes an image, a web page or a table, whose extension it adds to `name`. */
+  readonly saveText: (name: string, kind: 'svg' | 'html' | 'csv', text: string) => Promise<void>;
   /** Encrypts text to base64 with the system keychain. Resolves with null if there is no secure one. */
   readonly encrypt: (text: string) => Promise<string | null>;
   /** Reverses `encrypt`. Resolves with null if that fails. */

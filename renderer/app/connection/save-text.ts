@@ -1,7 +1,7 @@
 import { saveAs } from '../../ui/save-as.ts';
 import { desktop } from './desktop.ts';
 
-const MEDIA_TYPES = { svg: 'image/svg+xml', html: 'text/html' };
+const MEDIA_TYPES = { svg: 'image/svg+xml', html: 'text/html', csv: 'text/csv' };
 
 /** Saves a text with the native dialog, or as a download in a browser. Adds the extension `kind` to `name`. */
 export async function saveText(name: string, kind: keyof typeof MEDIA_TYPES, text: string): Promise<void> {

@@ -20,7 +20,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Progress from '../../../ui/Progress.svelte';
-  import BarChart from './BarChart.svelte';
+  import ClaimChart from './ClaimChart.svelte';
   import ClaimJudgement from './ClaimJudgement.svelte';
   import ClaimResult from './ClaimResult.svelte';
   import { STATUS_GLYPHS } from './claim-results.ts';
@@ -87,14 +87,8 @@
     {#if run.error}
       <ErrorBlock isBar title={t('lesson.error')} {...formatFailureDetails(run.error, text)} />
     {/if}
-    {#each run.charts as { id, bars } (id)}
-      {@const labels = run.text?.charts?.[id]}
-      <BarChart
-        title={labels?.title ?? id}
-        unit={labels?.unit}
-        bars={bars.map((bar) => ({ ...bar, label: labels?.bars?.[bar.label] ?? bar.label }))}
-        note={bars.some(({ stats }) => stats.min < stats.max) ? t('lesson.chartLegend') : undefined}
-      />
+    {#each run.charts as chart (chart.id)}
+      <ClaimChart {chart} scenarioText={run.text} />
     {/each}
     <ClaimResult {run} />
   </div>

@@ -5,7 +5,7 @@ import { createBar } from '../../benchmark-helpers.ts';
 import { text } from './text.ts';
 
 const PAIR_COUNT = 7;
-/** Each run is limited by both record count and time, so a busy machine sends fewer records. */
+/** Each run is limited by both record count and time, so a busy machine sends fewer records. The chart's text states this load. */
 const LOAD = {
   pairs: PAIR_COUNT,
   runsPerPair: 4,

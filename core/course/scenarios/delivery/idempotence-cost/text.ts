@@ -13,6 +13,8 @@ const en = {
     throughput: {
       title: 'Relative throughput within each pair',
       unit: '% of the throughput without idempotence',
+      workload:
+        'Each run sends keyless 100-byte records to 3 partitions on one broker as fast as possible, with acks=all and batch.size=16384, and ends after 100,000 records or 250 ms. There are 7 pairs, each with 4 runs of either setting. The times are those of the built-in client and broker.',
       bars: { plain: 'Idempotence off', idempotent: 'Idempotence on' },
     },
   },
@@ -35,6 +37,8 @@ const ko: typeof en = {
     throughput: {
       title: '측정 쌍별 상대 처리량',
       unit: '멱등성을 껐을 때 대비 %',
+      workload:
+        '실행마다 키 없는 100바이트 레코드를 브로커 1대의 파티션 3개로 최대한 빠르게 보내고(acks=all, batch.size=16384), 100,000개를 보내거나 250ms가 지나면 끝냅니다. 측정 쌍은 7개이며 쌍마다 두 설정을 4번씩 실행합니다. 시간은 내장 클라이언트와 브로커에서 잰 값입니다.',
       bars: { plain: '멱등성 끔', idempotent: '멱등성 켬' },
     },
   },
