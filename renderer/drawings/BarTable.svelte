@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import type { SummaryStats } from '#core/lab-api/views/scenario-views.ts';
 
-  /** A measurement with its formatted median and range. Without `stats`, `text` is the reason why there is none. */
+  /** A measurement with its formatted median and range. Without `stats`, the cell is empty and has no bar. */
   export interface BarCell {
     readonly stats: SummaryStats | null;
     readonly text: string;
@@ -41,14 +41,14 @@
   const toPercent = $derived(scaleLinear([0, scaleMax], [0, 100]).clamp(true).unknown(0));
 </script>
 
-{#snippet bar({ median, min, max }: SummaryStats, row: number)}
+{#snippet bar({ median, min, max }: SummaryStats, series: number)}
   <rect
     x="0"
     y="2"
     height={BAR_HEIGHT - 4}
     width="{toPercent(median)}%"
     rx="2"
-    style:fill="var(--series-{(row % SERIES_COLOUR_COUNT) + 1})"
+    style:fill="var(--series-{(series % SERIES_COLOUR_COUNT) + 1})"
   />
   {#if min < max}
     <line x1="{toPercent(min)}%" x2="{toPercent(max)}%" y1={BAR_HEIGHT / 2} y2={BAR_HEIGHT / 2} />
@@ -62,7 +62,7 @@
   {#if headings}
     <thead>
       <tr>
-        <th scope="col" class="label mono">{headings[0]}</th>
+        <th scope="col" class="label mono"><span>{headings[0]}</span></th>
         {#each headings.slice(1) as heading, column}
           <th scope="col" colspan={column === drawn ? 2 : 1}>
             <button type="button" aria-pressed={column === drawn} onclick={() => (drawn = column)}>
@@ -82,7 +82,7 @@
             <td class="bar">
               <svg width="100%" height={BAR_HEIGHT} aria-hidden="true">
                 {#if stats}
-                  {@render bar(stats, row)}
+                  {@render bar(stats, headings ? 0 : row)}
                 {/if}
               </svg>
             </td>
@@ -141,6 +141,9 @@
   .headed :is(th, td) {
     padding: 3px 8px;
     border-bottom: 1px solid var(--line);
+  }
+  .headed .label span {
+    max-width: 10rem;
   }
   .headed td {
     height: 2.25rem;

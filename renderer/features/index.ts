@@ -9,6 +9,7 @@ import { createGroupsFeature } from './groups/feature.ts';
 import { createLogsFeature } from './logs/feature.ts';
 import { createProcessesFeature } from './processes/feature.ts';
 import { createRequestsFeature } from './requests/feature.ts';
+import { createCompareFeature } from './sandbox/compare/feature.ts';
 import { createDiagramsFeature } from './sandbox/diagrams/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
 import { createNextActionFeature } from './sandbox/next/feature.ts';
@@ -30,6 +31,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createFaultsFeature,
   createSandboxFeature,
   createNextActionFeature,
+  createCompareFeature,
   createReplayFeature,
   createDiagramsFeature,
   createSourcesFeature,

@@ -19,6 +19,7 @@ import { logsEn } from '../features/logs/en.ts';
 import { processesEn } from '../features/processes/en.ts';
 import { requestsEn } from '../features/requests/en.ts';
 import { clientsEn } from '../features/sandbox/clients/en.ts';
+import { compareEn } from '../features/sandbox/compare/en.ts';
 import { copyEn } from '../features/sandbox/copy/en.ts';
 import { diagramsEn } from '../features/sandbox/diagrams/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
@@ -64,6 +65,7 @@ export const en = {
   ...clientsEn,
   ...recipesEn,
   ...presenterEn,
+  ...compareEn,
   ...copyEn,
   ...producerDiagramEn,
   ...replayPageEn,

@@ -19,6 +19,7 @@ import { logsKo } from '../features/logs/ko.ts';
 import { processesKo } from '../features/processes/ko.ts';
 import { requestsKo } from '../features/requests/ko.ts';
 import { clientsKo } from '../features/sandbox/clients/ko.ts';
+import { compareKo } from '../features/sandbox/compare/ko.ts';
 import { copyKo } from '../features/sandbox/copy/ko.ts';
 import { diagramsKo } from '../features/sandbox/diagrams/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
@@ -65,6 +66,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...clientsKo,
   ...recipesKo,
   ...presenterKo,
+  ...compareKo,
   ...copyKo,
   ...producerDiagramKo,
   ...replayPageKo,

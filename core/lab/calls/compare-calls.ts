@@ -1,5 +1,7 @@
+import { TaskCancelledError } from '#core/base/task.ts';
 import { compareMessage } from '#core/lab-api/compare/compare-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
 import { expandTemplate } from '../clients/producers/producer-plan.ts';
 import type { Lab } from '../lab.ts';
@@ -26,7 +28,15 @@ export function createCompareCalls(lab: Lab): NamespaceHandlers<'compare'> {
         source: list ? { list, fileName: settings.list?.name || null } : { pattern },
       };
       const release = lab.savedRuns?.holdBackgroundSaves();
-      return lab.comparisons.run(input, control).finally(release);
+      try {
+        return await lab.comparisons.run(input, control);
+      } catch (error) {
+        throw error instanceof TaskCancelledError
+          ? labError('CANCELLED', labMessage('lab.cancelled'))
+          : error;
+      } finally {
+        release?.();
+      }
     },
   };
 }

@@ -12,6 +12,7 @@
   import ImageMenu from '../images/ImageMenu.svelte';
   import AddClient from './clients/AddClient.svelte';
   import ClientControls from './clients/ClientControls.svelte';
+  import CompareTab from './compare/CompareTab.svelte';
   import ProducerDiagram from './diagrams/ProducerDiagram.svelte';
   import SequenceDiagram from './diagrams/SequenceDiagram.svelte';
   import ReplicasTab from './ReplicasTab.svelte';
@@ -35,7 +36,9 @@
 </script>
 
 {#snippet diagram()}
-  {#if tab === 'replicas' && topic}
+  {#if tab === 'compare'}
+    <CompareTab />
+  {:else if tab === 'replicas' && topic}
     <ReplicasTab {topic} />
   {:else if tab === 'replicas' || selected === undefined}
     <EmptyState title={t('status.empty')} />

@@ -17,7 +17,7 @@ import { RecordsEditor, type RecordsMode } from './records/records-editor.svelte
 import { SteppingStore } from './stepping/stepping-store.svelte.ts';
 
 /** The tabs of the main panel. */
-export const TABS = ['system', 'sequence', 'batches', 'replicas'] as const;
+export const TABS = ['system', 'sequence', 'batches', 'compare', 'replicas'] as const;
 
 /** Returns the diagram scope of one client's live events, including those of its application's consumer. */
 export function createClientScope({ id, clientId }: Pick<ProcessView, 'id' | 'clientId'>): DiagramScope {

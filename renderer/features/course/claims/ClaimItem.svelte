@@ -88,7 +88,7 @@
       <ErrorBlock isBar title={t('lesson.error')} {...formatFailureDetails(run.error, text)} />
     {/if}
     {#each run.charts as chart (chart.id)}
-      <ClaimChart {chart} scenarioText={run.text} />
+      <ClaimChart scenario={run.scenario} {chart} scenarioText={run.text} />
     {/each}
     <ClaimResult {run} />
   </div>

@@ -22,7 +22,8 @@ const CONTROLLED_KEYS = [
   'linger.ms',
   'request.timeout.ms',
 ] as const;
-const RESERVED_KEYS: readonly string[] = [
+/** The properties that the lab sets itself. */
+export const RESERVED_KEYS: readonly string[] = [
   'bootstrap.servers',
   'client.id',
   'transactional.id',
