@@ -158,16 +158,16 @@ export function narrateStored(
   { history, at, last, sinceLastMs }: Context,
 ): Change {
   const { processId, topic, partition, recordCount } = batch;
-  const isBurst = last?.name === 'stored' && last.processId === processId && sinceLastMs < WRITE_GAP_MS_MAX;
-  // Each topic has its own moment, because an export can exclude the others.
-  const continued = isBurst && last.partition?.topic === topic ? last : undefined;
-  const count = (isBurst ? Number(last.values?.['count']) : 0) + recordCount;
+  const isSameWriter =
+    last?.name === 'stored' && last.processId === processId && last.partition?.topic === topic;
+  const continued = isSameWriter && sinceLastMs < WRITE_GAP_MS_MAX ? last : undefined;
+  const count = (continued?.recordCount ?? 0) + recordCount;
   return {
     name: 'stored',
     processId,
     partition: { topic, partition },
     values: { ...locate(batch), count, ...(processId === null && { noClientId: 'true' }) },
-    recordCount: (continued?.recordCount ?? 0) + recordCount,
+    recordCount: count,
     key: continued?.key ?? at,
     isRoutine: true,
     // A processor writes whenever it has input, also if the user commits for it.
