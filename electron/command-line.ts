@@ -8,7 +8,8 @@ import packageJson from '../package.json' with { type: 'json' };
 /** The exit status for arguments that the application does not act on. */
 export const EXIT_USAGE = 2;
 /** The commands of the command-line tool, which has the same name as the packaged executable. */
-const CLI_COMMAND = /^(broker|lab|demo|verify|inspect|dump|doctor|export|open|scenario|transactions|help)$/;
+const CLI_COMMAND =
+  /^(broker|lab|demo|compare|verify|inspect|dump|doctor|export|open|scenario|transactions|help)$/;
 /** A word that may be a mistyped command, unlike `typo.fence` or `orders-0`. */
 const COMMAND_LIKE = /^[a-z]+$/i;
 /** The options of `fencepost lab` that have no effect on the desktop window. */
