@@ -136,6 +136,23 @@ async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> 
   for (const label of ['Export this run', 'Again']) await expect(guide.find('button', label)).toBeEnabled();
 }
 
+async function useOwnRecords({ page, guide, choose }: Part): Promise<void> {
+  const main = page.getByRole('main');
+  await guide.goTo('Sandbox');
+  await main.getByText(guide.label('Add'), { exact: true }).first().click();
+  await main.getByRole('button', { name: /x-1/ }).click();
+  await guide.find('radio', 'List').click();
+  await page.locator('textarea').fill('{"orderId":"ORD-1001"}\n{"orderId":"ORD-1002"}');
+  await expect(page.getByText(guide.label('Read as'), { exact: true })).toBeVisible();
+  await guide.press('Send');
+  await expect(page.getByRole('gridcell', { name: /(offset|오프셋) 0/ })).toHaveCount(1);
+  await page.keyboard.press('Escape');
+  await main.getByText(guide.label('Compare'), { exact: true }).click();
+  await guide.press('Run');
+  await expect(guide.find('button', 'Copy as Markdown')).toBeVisible();
+  await expect(main).toContainText(choose('2 records', '레코드 2개'));
+}
+
 async function stepThroughCommit({ page, guide }: Part): Promise<void> {
   const main = page.getByRole('main');
   await guide.goTo('Sandbox');
@@ -328,6 +345,7 @@ const PARTS = {
   'Solve a challenge': solveChallenge,
   'Give the demo': giveDemo,
   'Use the sandbox': killAndFence,
+  'Use your own records': useOwnRecords,
   'Step through a commit': stepThroughCommit,
   'Run your own producer': runOwnProducer,
   'Inspect segments and markers': inspectSegments,
