@@ -60,4 +60,12 @@ test('a pasted list gives the right next order after a second instance, a reload
   await expect(findCell(/ORD-7/)).toBeVisible();
   await b.press('Start again');
   await expect(b.nextRecord).toHaveText('next ORD-1001');
+
+  for (const key of ['first', 'second']) {
+    await text.selectText();
+    await paste(text, `{"key":"${key}","value":"PAID"}\n{"key":"last","value":"PAID"}`);
+    await expect(b.nextRecord, 'another list starts at its top').toHaveText(`next ${key}`);
+    await b.press('Send');
+    await expect(b.nextRecord).toHaveText('next last');
+  }
 });

@@ -51,6 +51,8 @@ export class RecordsEditor {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The position in `records`, which outlasts a switch to the pattern. */
   #position = 0;
+  /** The text of `records`. */
+  #storedText = '';
 
   constructor(labWindow: LabWindow, { id, settings }: ProcessView) {
     this.#labWindow = labWindow;
@@ -138,6 +140,7 @@ export class RecordsEditor {
       this.records = this.topic === undefined ? all : all.map(({ topic: _, ...record }) => record);
       if (this.text !== '') return;
       const { text, reading, keyFields } = formatRecords(this.records, original);
+      this.#storedText = text;
       Object.assign(this, { text, fileName: name, choices: reading, reading: { reading, keyFields } });
     } catch (error) {
       this.problem = describeError(error);
@@ -181,8 +184,8 @@ export class RecordsEditor {
   }
 
   async #storeList(set: (records: OwnRecords) => Promise<unknown>): Promise<void> {
-    const { fileName: name, topic } = this;
-    const { records, reading, keyFields } = readRecords(this.text, { ...this.choices, fileName: name });
+    const { text, fileName: name, topic } = this;
+    const { records, reading, keyFields } = readRecords(text, { ...this.choices, fileName: name });
     this.reading = { reading, keyFields };
     const lines = records.map((record) => formatListLine({ ...record, topic: record.topic ?? topic }));
     const upload = await uploadFile(
@@ -190,11 +193,16 @@ export class RecordsEditor {
       new File(lines, 'records.ndjson'),
       () => undefined,
     );
-    // Only a list that still starts with the sent values continues, so that no record is skipped.
-    const toValues = (list: readonly ListRecord[]) =>
-      JSON.stringify(list.slice(0, this.#position).map(({ value }) => value));
-    const position = toValues(records) === toValues(this.records) ? this.#position : 0;
+    // Only a list that still starts with the sent records continues, so that none is skipped. Choosing their key does not change them.
+    const formatSent = (list: readonly ListRecord[]) =>
+      JSON.stringify(
+        list
+          .slice(0, this.#position)
+          .map(({ key, value }) => (text === this.#storedText ? value : [key, value])),
+      );
+    const position = formatSent(records) === formatSent(this.records) ? this.#position : 0;
     await set({ upload, name, reading, position });
     this.records = records;
+    this.#storedText = text;
   }
 }
