@@ -113,8 +113,6 @@ const brokerRef = nullable(object({ nodeId }));
 const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });
 
 const recordCount = integerBetween(1, 10_000);
-/** Without a template, the producer generates sample orders. */
-const records = { count: optional(recordCount), template: optional(recordTemplate) };
 /** A pattern, or a list whose `formatListLine`s were uploaded. An edit of the present list passes the `position` at which to continue. */
 const ownRecords = union([
   object({ template: recordTemplate }),
@@ -384,10 +382,9 @@ export const labContract = {
   /** Sends a null value with the key of the producer's last record. */
   'producers.sendTombstone': command(processRef).returns<ProcessView>(),
   /**
-   * Sends the producer's next records or, given a `count`, that many of `template` without changing its settings. Responds once they are
-   * passed to `send()`, without flushing. Their results appear in the process output.
+   * Sends the producer's next records. Responds once they are passed to `send()`, without flushing. Their results appear in the process output.
    */
-  'producers.send': command(object({ ...processRef.entries, ...records })).returns<ProcessView>(),
+  'producers.send': command(processRef).returns<ProcessView>(),
   'producers.flush': command(processRef).returns<ProcessView>(),
   /** Sends the producer's records at its rate until its list ends, each time in a transaction if the producer is transactional. */
   'producers.startAuto': command(processRef).returns<null>(),

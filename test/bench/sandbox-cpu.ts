@@ -7,6 +7,7 @@
  *
  * `--kafka-libs` is the folder of Kafka's jars. Without it, Kill is not measured.
  */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -18,6 +19,7 @@ import { expect, type Page } from '@playwright/test';
 import { findInstalledElectron } from '../../build/lib/electron.mjs';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { connectToLab, PackagedApp } from '../package/packaged-app.ts';
+import { sendRecords } from '../support/lab/send-records.ts';
 import { listProcessTree, readProcessStat, readProcFile } from './window/process-tree.ts';
 import { formatLoadAverage, formatMs, print, quantile } from './window/report.ts';
 import { TOPIC } from './window/sandbox-load.ts';
@@ -75,7 +77,7 @@ async function startClients(callLab: CallLab): Promise<string> {
     process = (await callLab('producers.start', createProducer(name))).id;
     await waitUntilRunning(callLab);
     await callLab('producers.begin', { process });
-    await callLab('producers.send', { process, count: 3 });
+    await sendRecords(callLab, { process, count: 3 });
     await callLab('producers.commit', { process });
   }
   await expect.poll(() => countOffsets(callLab, OUTPUT_TOPIC), WAIT).toBeGreaterThan(0);

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
+import { sendRecords } from '../support/lab/send-records.ts';
 import { createTransportPair } from '../support/lab/transport-pair.ts';
 import { readEntries } from '../support/snapshot/edit-archive.ts';
 import { expectNoViolations } from './accessibility.ts';
@@ -28,7 +29,7 @@ const test = base.extend({
     const { id: processId } = await client.call('producers.start', settings);
     await client.call('producers.start', { ...settings, transactionalId: 'till-2' });
     await expect(() => client.call('producers.begin', { process: processId })).toPass();
-    await client.call('producers.send', { process: processId, count: 3 });
+    await sendRecords(client.call.bind(client), { process: processId, count: 3 });
     await client.call('producers.flush', { process: processId });
     const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
     const notes = [{ topic: 'orders', partition: 0, offset: 0, text: 'The LSO stops here' }];

@@ -1,8 +1,10 @@
 /** Views load only while they are shown. The reference for what a screen must then show is a reload of the page. */
+
 import { expect, type Locator, type Page } from '@playwright/test';
 import { requireNonNull } from '#core/base/assert.ts';
 import { LESSON_IDS } from '#core/lab-api/course-outline.ts';
 import { USED_TOPIC } from '../support/lab/lab-user.ts';
+import { sendRecords } from '../support/lab/send-records.ts';
 import { CallGate } from './call-gate.ts';
 import { test as base, type LabFixture } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
@@ -243,7 +245,7 @@ test('scrolls to an offset whose partition or log end loads after it', async ({
   ui,
 }) => {
   const append = async () => {
-    await lab.call('producers.send', { process: producer, count: 150 });
+    await sendRecords(lab.call.bind(lab), { process: producer, count: 150 });
     await lab.call('producers.commit', { process: producer });
   };
   await append();
@@ -280,7 +282,7 @@ test('keeps the position of Logs through a rewind elsewhere, and counts no rows 
   producer,
   ui,
 }) => {
-  await lab.call('producers.send', { process: producer, count: 150 });
+  await sendRecords(lab.call.bind(lab), { process: producer, count: 150 });
   await lab.call('producers.commit', { process: producer });
   await lab.user.commitRoutinely(producer, 3);
   const row = await goToOffset(page, 20);

@@ -10,6 +10,7 @@ import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { DEFAULT_SETTINGS } from '../../renderer/features/sandbox/producer/producer-defaults.ts';
 import type { attachPrograms } from '../support/lab/external-programs.ts';
 import { ScriptedProducer } from '../support/lab/scripted-producer.ts';
+import { sendRecords } from '../support/lab/send-records.ts';
 
 type ProgramLab = ReturnType<typeof attachPrograms>;
 type Program = ReturnType<ProgramLab['launch']> & { readonly producer: KafkaProducer; isOpen?: boolean };
@@ -148,10 +149,10 @@ export class TranscriptUser {
         plain.map((name) => [name, () => this.#call(`producers.${name}`, { process: processId })]),
       ),
       send: ([key = 'dave', count]) =>
-        ignoreResult(this.#call('producers.send', createRecords(key, this.#takeValue(), count))),
+        ignoreResult(sendRecords(this.calls, createRecords(key, this.#takeValue(), count))),
       list: ([topics = '']) => this.#setList(processId, topics.split('+')),
       sendNext: () => ignoreResult(this.#call('producers.send', { process: processId })),
-      tombstone: ([key = 'dave']) => this.#call('producers.send', createRecords(key, null)),
+      tombstone: ([key = 'dave']) => sendRecords(this.calls, createRecords(key, null)),
       startAuto: async ([rate]) => {
         const { template, ...input } = createRecords('dave', 'auto');
         await this.#call('producers.setRecords', {

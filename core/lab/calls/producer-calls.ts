@@ -81,12 +81,7 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       rewindList(lab, processes.get(id));
       return toView(processes.get(id));
     },
-    'producers.send': ({ process: id, count, template }) =>
-      act(id, 'send', (process) =>
-        count === undefined
-          ? sendNext(lab, process)
-          : process.command({ kind: 'sendAsync', count, template }),
-      ),
+    'producers.send': ({ process: id }) => act(id, 'send', (process) => sendNext(lab, process)),
     'producers.sendTombstone': ({ process: id }) => act(id, 'send', sendTombstone),
     'producers.flush': ({ process: id }) => act(id, 'send', (process) => process.command({ kind: 'flush' })),
     'producers.startAuto': ({ process: id }) => startAuto(lab, processes.get(id)),

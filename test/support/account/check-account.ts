@@ -1,4 +1,5 @@
 /** Presses buttons in a lab on simulated time, and compares its account of them with `ButtonModel`. */
+
 import { expect } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
@@ -8,6 +9,7 @@ import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/pr
 import { formatCaption } from '../../../renderer/features/story/format-caption.ts';
 import { formatCondition, formatMoment } from '../../../renderer/features/story/moments/format-moment.ts';
 import { createTranslator } from '../../../renderer/i18n/messages.svelte.ts';
+import { sendRecords } from '../lab/send-records.ts';
 import { SimLab } from '../lab/sim-lab.ts';
 import { type Action, type Button, ButtonModel } from './button-model.ts';
 import { checkNextAction } from './check-next-action.ts';
@@ -68,7 +70,7 @@ async function press(calls: LabHandlers, action: Action): Promise<unknown> {
   if (button === 'loseAck')
     await calls['faults.add']({ match: { api: 'Produce', clientId }, action: { kind: 'loseResponse' } });
   if (button === 'send' || button === 'loseAck')
-    return calls['producers.send']({ process: processId, count: 1, template: TEMPLATE });
+    return sendRecords(calls, { process: processId, count: 1, template: TEMPLATE });
   return calls[`producers.${button === 'second' ? 'startSecondInstance' : button}`]({ process: processId });
 }
 

@@ -1,4 +1,5 @@
 /** Uses a lab as its owner would over two launches. It needs only the lab API, so it runs on simulated time and against real processes. */
+
 import assert from 'node:assert/strict';
 import type { Platform } from '#core/base/platform.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
@@ -6,6 +7,7 @@ import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { chooseAction, type DemoPath } from '#core/lab-api/views/demo-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { sendRecords } from './send-records.ts';
 
 /** The names that the user's own application uses. Each contains `PRIVATE`. */
 export const EXTERNAL_APP = {
@@ -143,7 +145,7 @@ export class LabUser {
   }
 
   async #send(processId: string, key: string, count: number): Promise<void> {
-    await this.#lab.call('producers.send', {
+    await sendRecords(this.#lab.call.bind(this.#lab), {
       process: processId,
       count,
       template: { key, value: 'p-{n}', headers: [] },

@@ -1,4 +1,5 @@
 /** Drives the sandbox as a user who explores it at random. */
+
 import { expect } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
@@ -6,6 +7,7 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { createProducerSettings } from './running-lab.ts';
+import { sendRecords } from './send-records.ts';
 import type { SimLab } from './sim-lab.ts';
 
 const STEPS = 45;
@@ -40,7 +42,8 @@ function createActions(sim: SimLab, random: SeededRandom): { readonly [name: str
     );
     if (offered.length === 0) return;
     const { id: processId, command } = pick(offered);
-    await calls[`producers.${command}`]({ process: processId, count: 1 + random.nextInt(4) });
+    const input = { process: processId, count: 1 + random.nextInt(4) };
+    await (command === 'send' ? sendRecords(calls, input) : calls[`producers.${command}`](input));
   };
   const work = () => runCommand(['begin', 'send', 'commit', 'abort']);
   return {

@@ -3,6 +3,7 @@
  *
  *   npx tsx test/support/lab/record-release.ts
  */
+
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -15,6 +16,7 @@ import type { CourseProgress } from '#core/lab-api/views/lesson-views.ts';
 import { type Draft, type StoryText, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTestDirectory, fixturePath, repositoryPath } from '../system/files.ts';
+import { sendRecords } from './send-records.ts';
 import { createTransportPair } from './transport-pair.ts';
 
 /** The contents of `written.json`: what the user entered. A field is absent if the release could not store it. */
@@ -108,7 +110,7 @@ async function send(process: string, key: string, value: string): Promise<void> 
     view.availableCommands.some((name) => name === 'begin' || name === 'send'),
   );
   if (availableCommands.includes('begin')) await client.call('producers.begin', { process });
-  await client.call('producers.send', { process, count: 1, template: { key, value, headers: [] } });
+  await sendRecords(client.call.bind(client), { process, count: 1, template: { key, value, headers: [] } });
   await client.call('producers.flush', { process });
 }
 

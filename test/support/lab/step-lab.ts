@@ -8,6 +8,7 @@ import type { ProtocolView, WaitingMessage } from '#core/lab-api/views/protocol-
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { formatCaption } from '../../../renderer/features/story/format-caption.ts';
 import { createTranslator } from '../../../renderer/i18n/messages.svelte.ts';
+import { sendRecords } from './send-records.ts';
 import { SimLab } from './sim-lab.ts';
 
 /** The simulated time between two clicks, which exceeds a client's retry backoff. */
@@ -72,9 +73,10 @@ export class StepLab {
     return this.sim.settle(sleep(this.sim.lab.clock, durationMs));
   }
 
-  send(partition = 0, processId = 'A'): Promise<void> {
+  async send(partition = 0, processId = 'A'): Promise<void> {
     const template = { key: KEYS[partition] ?? null, value: `p-${partition + 1}`, headers: [] };
-    return this.press('producers.send', { process: processId, count: 1, template });
+    await this.sim.settle(sendRecords(this.calls, { process: processId, count: 1, template }));
+    await this.think(CLICK_INTERVAL_MS);
   }
 
   async readProtocol(at?: number): Promise<ProtocolView> {

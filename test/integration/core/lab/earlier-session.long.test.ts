@@ -5,6 +5,7 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createProducerSettings, waitForProcess } from '../../../support/lab/running-lab.ts';
+import { sendRecords } from '../../../support/lab/send-records.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 import { createTestDirectory } from '../../../support/system/files.ts';
 
@@ -27,7 +28,7 @@ describe('a lab restarted on an existing data directory', () => {
     await client.call('producers.start', createProducerSettings());
     await waitForProcess(client, 'A', (view) => view.state === 'running');
     await client.call('producers.begin', { process: 'A' });
-    await client.call('producers.send', { process: 'A', count: 2 });
+    await sendRecords(client.call.bind(client), { process: 'A', count: 2 });
     await waitForProcess(client, 'A', (view) => view.output.at(-1)?.text.startsWith('acked') === true);
     await client.call('producers.abort', { process: 'A' });
     await running.stop();

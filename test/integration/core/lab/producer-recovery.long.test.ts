@@ -5,6 +5,7 @@ import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { findCardHint } from '../../../../renderer/features/sandbox/clients/card-hint.ts';
 import { suggestCommand } from '../../../../renderer/features/sandbox/next/next-action.ts';
 import { createProducerSettings } from '../../../support/lab/running-lab.ts';
+import { sendRecords } from '../../../support/lab/send-records.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const A = { process: 'A' };
@@ -25,7 +26,7 @@ async function start(transactionVersion: 1 | 2) {
     });
   const send = async (client: typeof A) => {
     await expectCard(client, { calls: expect.arrayContaining(['send']) });
-    await call('producers.send', { ...client, ...records });
+    await sendRecords(call, { ...client, ...records });
     await call('producers.flush', client);
   };
   const expectCommitted = (keys: string, topic = 'orders') =>

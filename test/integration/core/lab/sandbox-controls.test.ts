@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { createProducerSettings } from '../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
+import { sendRecords } from '../../../support/lab/send-records.ts';
 
 const A = { process: 'A' };
 const template = { key: null, value: 'item-{n}', headers: [{ key: 'n', value: '{n}' }] };
@@ -21,15 +22,15 @@ it('sends without flushing, and keeps the client.id and record numbers when reco
     transactionalId: null,
     config: { 'linger.ms': '80000' },
   });
-  await calls['producers.send']({ ...A, count: 1, template });
-  const { clientId, pendingRecords } = await calls['producers.send']({ ...A, count: 1, template });
+  await sendRecords(calls, { ...A, count: 1, template });
+  const { clientId, pendingRecords } = await calls['producers.send'](A);
   expect(pendingRecords).toBe(2);
   await calls['producers.flush'](A);
   expect(
     await calls['producers.configure']({ ...A, settings: { ...settings, config: { acks: '1' } } }),
   ).toMatchObject({ clientId });
   await waitUntilRunning();
-  await calls['producers.send']({ ...A, count: 1, template });
+  await sendRecords(calls, { ...A, count: 1, template });
   await calls['producers.flush'](A);
   const { value } = await calls['lanes.list']({ topics: ['orders'], recordsMax: 10 });
   expect(value[0]?.batches).toMatchObject([

@@ -6,6 +6,7 @@ import {
   startLabWithClient,
   waitForProcess,
 } from '../../../support/lab/running-lab.ts';
+import { sendRecords } from '../../../support/lab/send-records.ts';
 
 let running: RunningLab;
 let client: LabClient;
@@ -30,11 +31,11 @@ describe('a sandbox producer', () => {
         message: 'A cannot begin in its current state (running, IN_TRANSACTION).',
       },
     });
-    await client.call('producers.send', { process: 'A', count: 3 });
+    await sendRecords(client.call.bind(client), { process: 'A', count: 3 });
     await waitForProcess(client, 'A', (view) => view.output.at(-1)?.text.startsWith('acked') === true);
     await client.call('producers.commit', { process: 'A' });
     await client.call('producers.begin', { process: 'A' });
-    await client.call('producers.send', { process: 'A', count: 1 });
+    await sendRecords(client.call.bind(client), { process: 'A', count: 1 });
     await waitForProcess(client, 'A', (view) => view.output.at(-1)?.text.startsWith('acked') === true);
     const aborted = await client.call('producers.abort', { process: 'A' });
     expect(aborted.output).toEqual(
@@ -86,7 +87,7 @@ describe('a sandbox producer', () => {
 
   it('sends without a transactional.id and closes with exit code 0', async () => {
     await waitForProcess(client, 'B', (view) => view.state === 'running');
-    await client.call('producers.send', { process: 'B', count: 2 });
+    await sendRecords(client.call.bind(client), { process: 'B', count: 2 });
     const sent = await waitForProcess(
       client,
       'B',
@@ -124,7 +125,7 @@ describe('a sandbox producer', () => {
     const { id } = await client.call('producers.start', createProducerSettings({ transactionalId: 'twins' }));
     await waitForProcess(client, id, (view) => view.state === 'running');
     await client.call('producers.begin', { process: id });
-    await client.call('producers.send', { process: id, count: 1 });
+    await sendRecords(client.call.bind(client), { process: id, count: 1 });
     await client.call('producers.flush', { process: id });
     const secondInstance = await client.call('producers.startSecondInstance', { process: id });
     expect(secondInstance.settings.transactionalId).toBe('twins');

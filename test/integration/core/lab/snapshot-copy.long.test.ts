@@ -8,6 +8,7 @@ import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { fillBeyondLimit } from '../../../support/lab/fill-beyond-limit.ts';
+import { sendRecords } from '../../../support/lab/send-records.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 import {
   type Entries,
@@ -85,7 +86,7 @@ beforeAll(async () => {
   for (const aborts of [true, false]) {
     await waitForCommand('begin');
     await client.call('producers.begin', { process: processId });
-    await client.call('producers.send', { process: processId, count: 1 });
+    await sendRecords(client.call.bind(client), { process: processId, count: 1 });
     await client.call('producers.flush', { process: processId });
     if (aborts) await client.call('producers.abort', { process: processId });
   }
@@ -170,7 +171,7 @@ test('continues on a copy with stopped clients, and returns to the unchanged lab
   await client.call('producers.restart', { process: processId });
   await waitForCommand('begin');
   await client.call('producers.begin', { process: processId });
-  await client.call('producers.send', { process: processId, count: 1 });
+  await sendRecords(client.call.bind(client), { process: processId, count: 1 });
   await client.call('producers.commit', { process: processId });
   await expect
     .poll(listStatuses, WAIT)

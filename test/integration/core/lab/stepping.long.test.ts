@@ -9,6 +9,7 @@ import { GUARANTEES } from '../../../../renderer/features/sandbox/producer/produ
 import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
 import { toHeadline } from '../../../support/headline.ts';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
+import { sendRecords } from '../../../support/lab/send-records.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
 
 const A = { process: 'A' };
@@ -304,7 +305,7 @@ it('holds one message of a producer in auto mode, which continues afterwards', a
 it('does not understate the partitions of a request, of which only some are recorded', async () => {
   const lab = await StepLab.start({ version: 1, partitions: 30, config: { 'linger.ms': '100' } });
   const template = { key: 'k-{n}', value: 'v', headers: [] };
-  await lab.press('producers.send', { ...A, count: 300, template });
+  await sendRecords(lab.press.bind(lab), { ...A, count: 300, template });
   const { history } = lab.sim.lab;
   const sentences = [];
   for (; history.faults.held.values().length > 0; await lab.act('deliver'))

@@ -34,7 +34,7 @@ describe('lab API calls (INV-15)', () => {
       'producers.send': async ({ process: processId }) => createProcessView(processId),
     });
     await expect(client.call('topics.create', { topic: 'orders', partitions: 2 })).resolves.toBeNull();
-    const sent = await client.call('producers.send', { process: 'A', count: 3 });
+    const sent = await client.call('producers.send', { process: 'A' });
     expect(sent.id).toBe('A');
     expectTypeOf<OutputOf<'lab.describe'>>().toEqualTypeOf<LabView>();
   });
@@ -70,8 +70,8 @@ describe('lab API calls (INV-15)', () => {
   );
 
   it.each<[CallName, Json]>([
-    ['producers.send', { process: 'A', count: -1 }],
-    ['producers.send', { process: 'A' }],
+    ['producers.setRecords', { process: 'A', count: -1 }],
+    ['producers.send', {}],
     ['topics.create', { topic: '../etc', partitions: 1 }],
     ['lab.setTransactionVersion', { transactionVersion: 3 }],
     ['lab.describe', {}],

@@ -21,6 +21,7 @@ import {
   startLabWithClient,
   waitForProcess,
 } from '../../../../support/lab/running-lab.ts';
+import { sendRecords } from '../../../../support/lab/send-records.ts';
 import { type Entries, getLines, readEntries } from '../../../../support/snapshot/edit-archive.ts';
 import { runCli } from '../../../../support/system/cli.ts';
 import { createTestDirectory, fixturePath } from '../../../../support/system/files.ts';
@@ -55,7 +56,11 @@ async function writeWithLabProducer(topic: string): Promise<void> {
   const settings = createProducerSettings({ name: topic, topic, transactionalId: null });
   const { id: processId } = await client.call('producers.start', settings);
   await waitForProcess(client, processId, ({ state }) => state === 'running');
-  await client.call('producers.send', { process: processId, count: 1, template: createRecord(topic) });
+  await sendRecords(client.call.bind(client), {
+    process: processId,
+    count: 1,
+    template: createRecord(topic),
+  });
   await client.call('producers.flush', { process: processId });
   const isPreview = ({ type, data }: AnyEvent) =>
     type === 'producer.recordAppended' && data.value === createRecord(topic).value;

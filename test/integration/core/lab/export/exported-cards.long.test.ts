@@ -1,4 +1,5 @@
 /** A client's card outlives its topic and its records, so an export judges its settings by the topics that they were made for. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { expect, test } from 'vitest';
@@ -7,6 +8,7 @@ import { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { createTopic } from '#core/lab/clients/lab-clients.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
+import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
@@ -113,7 +115,9 @@ test.each(['pay', 'news'])(
     await deleteTopic(driver);
     const { settings } = driver.sim.lab.processes.get(process);
     await lab.press('producers.configure', { process, settings: { ...settings, topic } });
-    await lab.press('producers.send', { process, count: 1 });
+    // Sending the old pattern would put its value into the new log.
+    await lab.press('producers.setRecords', { process, records: { template: DEFAULT_TEMPLATE } });
+    await lab.press('producers.send', { process });
     await expectMarks(driver, ['MARK-old-card']);
   },
 );

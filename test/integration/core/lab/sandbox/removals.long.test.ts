@@ -12,6 +12,7 @@ import { SMALL_INTERNAL_TOPICS } from '../../../../support/broker/replay-harness
 import { getClusterPartition, getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
 import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { sendRecords } from '../../../../support/lab/send-records.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 
 const DAY_MS = 86_400_000;
@@ -149,7 +150,7 @@ test.each([1, 3] as const)(
     const producer = { process: await user.startProducer() };
     const template = { key: 'k', value: 'v', headers: [] };
     await sim.settle(Promise.resolve(calls['producers.begin'](producer)));
-    await sim.settle(Promise.resolve(calls['producers.send']({ ...producer, count: 1, template })));
+    await sim.settle(sendRecords(calls, { ...producer, count: 1, template }));
     await sim.settle(Promise.resolve(calls['producers.flush'](producer)));
     for (const topic of [EXTERNAL_APP.topic, USED_TOPIC])
       await sim.settle(Promise.resolve(calls['topics.delete']({ topic })));

@@ -10,6 +10,7 @@ import { formatCaption } from '../../../../../renderer/features/story/format-cap
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { toHeadline } from '../../../../support/headline.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { sendRecords } from '../../../../support/lab/send-records.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 import { readEntries, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
 
@@ -33,7 +34,10 @@ async function start({ brokers = 1 as 1 | 3, config = {} } = {}) {
     wait,
     /** Does not wait for the call, which a hold can block. */
     async press<Name extends CallName>(name: Name, input: InputOf<Name>) {
-      Promise.resolve(calls[name](input as never)).catch(() => undefined);
+      const send = () => sendRecords(calls, { ...(input as typeof A), count: 1, template });
+      Promise.resolve(name === 'producers.send' ? send() : calls[name](input as never)).catch(
+        () => undefined,
+      );
       await wait(1_500);
     },
     async read() {
@@ -46,7 +50,7 @@ async function start({ brokers = 1 as 1 | 3, config = {} } = {}) {
 
 it('does not blame a takeover for an error from before it', async () => {
   const { press, read } = await start({ config: { 'max.request.size': '50' } });
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   expect(await read()).toMatch(/^A send\(\) call by A failed.+RecordTooLargeException/);
   await press('producers.startSecondInstance', A);
   expect(await read()).toContain(toHeadline('zombie', { by: 'B' }));
@@ -55,7 +59,7 @@ it('does not blame a takeover for an error from before it', async () => {
 
 it('tells the late request of a killed instance from its restarted process', async () => {
   const { sandbox, press, read, replay } = await start();
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   await sandbox.addFault('EndTxn', { kind: 'hold' });
   for (const button of ['commit', 'kill', 'restart'] as const) await press(`producers.${button}`, A);
   expect(await read()).toContain('The EndTxn request from the earlier A is still held.');
@@ -75,7 +79,7 @@ it('tells the late request of a killed instance from its restarted process', asy
 
 it('credits the coordinator with a commit that was decided before a kill', async () => {
   const { sandbox, press, replay } = await start({ brokers: 3 });
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   await press('faults.add', HOLD_MARKERS);
   for (const button of ['commit', 'kill', 'restart'] as const) await press(`producers.${button}`, A);
   const [rule] = (await sandbox.calls['faults.list']({})).value.rules;
@@ -93,7 +97,7 @@ it('credits the coordinator with a commit that was decided before a kill', async
 it('calls a commit decided only once it is replicated, also in the picture and in an export', async () => {
   const { sandbox, press, replay } = await start({ brokers: 3 });
   const readSystem = (at?: number) => sandbox.calls['diagrams.system']({ at });
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   await press('faults.add', HOLD_REPLICATION);
   for (const call of ['producers.commit', 'producers.kill', 'faults.startStepping'] as const)
     await press(call, A);
@@ -121,7 +125,7 @@ it('does not let a paused broker handle a request that a rule had held', async (
   const { sandbox, press } = await start({ brokers: 3 });
   await sandbox.addFault('Produce', { kind: 'hold' });
   const { id: processId } = await sandbox.startProducer({ config: { 'request.timeout.ms': '30000' } });
-  await press('producers.send', { process: processId, count: 1, template });
+  await press('producers.send', { process: processId });
   const { frame = 0, nodeId = 0 } = (await sandbox.calls['diagrams.system']({}))?.protocol?.waiting[0] ?? {};
   await press('broker.pause', { nodeId });
   await press('faults.release', { frame, outcome: 'released' });
@@ -132,7 +136,7 @@ it.each([{ name: 'released' }, { condition: { name: 'waiting', values: {} } }])(
   'tells a run again whose story version 0.5.0 stored with %o',
   async (outdated) => {
     const { press, replay } = await start();
-    await press('producers.send', { ...A, count: 1, template });
+    await press('producers.send', A);
     const path = await replay.export();
     const entries = await readEntries(path);
     const story = JSON.parse(String(entries.get('story.json')));
@@ -167,7 +171,7 @@ it('does not take an injected epoch error for fencing', async () => {
   const { sandbox, press, read } = await start();
   await press('producers.startSecondInstance', A);
   await sandbox.addFault('Produce', { kind: 'error', error: 'INVALID_PRODUCER_EPOCH' });
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   expect(await read()).toContain('An injected fault returned 47 INVALID_PRODUCER_EPOCH.');
 });
 
@@ -205,9 +209,9 @@ it('names the successor when a resumed automatic producer commits', async () => 
 it('keeps the clients of a fenced write for Doctor when its events are evicted', async () => {
   const { sandbox, press } = await start();
   const { history } = sandbox.sim.lab;
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   await press('producers.startSecondInstance', A);
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   const listWrites = () => readRequestHistory(history).rejections.filter(({ api }) => api === 'Produce');
   const before = listWrites();
   expect(before).toMatchObject([{ client: 'A', fencing: { by: 'B' } }]);
@@ -234,7 +238,7 @@ it('forgets the evicted states of a moment that never ends', async () => {
 it('reports a blocked LSO only for an absent owner or hidden records, and only in the topic of the headline', async () => {
   const { sandbox, press } = await start();
   const isReported = async (button: 'send' | 'pause' | 'resume' | 'commit' | 'abort', processId: string) => {
-    await press(`producers.${button}`, { process: processId, count: 1, template });
+    await press(`producers.${button}`, { process: processId });
     return (await sandbox.readHeadline()).condition === 'blocked';
   };
   await sandbox.sim.settle(sandbox.sim.lab.createTopic('other', 1));
@@ -252,7 +256,7 @@ it('reports a blocked LSO only for an absent owner or hidden records, and only i
 it('leaves the blocker of an excluded topic out of an export', async () => {
   const { sandbox, press, read, replay } = await start();
   await sandbox.sim.settle(sandbox.sim.lab.createTopic('shown', 1));
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   await press('producers.kill', A);
   await sandbox.send(await sandbox.startProducer({ topic: 'shown' }), 'x');
   for (const call of ['broker.stop', 'broker.start'] as const) await press(call, null);
@@ -265,9 +269,9 @@ it('leaves the blocker of an excluded topic out of an export', async () => {
 it('exports a rejected commit although its successor wrote to an excluded topic', async () => {
   const { sandbox, press, replay } = await start();
   await sandbox.sim.settle(sandbox.sim.lab.createTopic('hidden', 1));
-  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', A);
   const { id: processId } = await sandbox.startProducer({ transactionalId: 'pay', topic: 'hidden' });
-  await press('producers.send', { process: processId, count: 1, template });
+  await press('producers.send', { process: processId });
   await press('producers.commit', A);
   const { steps } = await replay.read(await replay.open(await replay.export({ topics: ['payments'] })));
   expect(steps.at(-1)?.en.headline).toBe(

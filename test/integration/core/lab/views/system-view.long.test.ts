@@ -11,6 +11,7 @@ import { toHeadline } from '../../../../support/headline.ts';
 import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
+import { sendRecords } from '../../../../support/lab/send-records.ts';
 import { startUsedLab } from '../../../../support/lab/used-lab.ts';
 
 const { t } = createTranslator(() => 'en');
@@ -40,7 +41,7 @@ function drive(driver: ReplayLab) {
     call,
     read,
     listLinks,
-    send: () => call('producers.send', { ...A, count: 1, template }),
+    send: () => sendRecords(call, { ...A, count: 1, template }),
     expectLink: (text: string) => sim.waitFor(async () => expect(await listLinks()).toContain(text)),
     expectStatuses: (...statuses: string[]) =>
       sim.waitFor(async () => expect((await read()).clients.map(({ status }) => status)).toEqual(statuses)),
@@ -247,7 +248,7 @@ it('narrates a commit that an earlier transaction still blocks, and each rebalan
   const lab = await openTransaction(2);
   const { driver } = lab;
   const processId = await driver.user.startProducer('other');
-  await lab.call('producers.send', { process: processId, count: 1, template });
+  await sendRecords(lab.call.bind(lab), { process: processId, count: 1, template });
   await lab.call('producers.commit', { process: processId });
   for (const label of ['C', 'D']) {
     await lab.call('consumers.start', member);
@@ -320,7 +321,7 @@ it.each([200, 2])(
 it('counts the records on both sides of a marker in one delivery', async () => {
   const lab = await openTransaction(2);
   await lab.call('producers.commit', A);
-  await lab.call('producers.send', { ...A, count: 2, template: { ...template, key: 'p-1' } });
+  await sendRecords(lab.call.bind(lab), { ...A, count: 2, template: { ...template, key: 'p-1' } });
   await lab.call('producers.commit', A);
   await lab.call('consumers.start', member);
   await lab.sim.waitFor(async () => expect((await lab.listLinks()).join()).toContain('Consumer B (p-1 +2'));
