@@ -18,11 +18,14 @@ export const COMPARE_METRICS = [
 ] as const;
 export type CompareMetric = (typeof COMPARE_METRICS)[number];
 
+/** The factor between two rounds above which a count's median alone would mislead. */
+const COUNT_SPREAD = 1.2;
+
 export interface CompareCell {
   /** The median, or null for an empty cell. */
   readonly value: number | null;
   readonly text: string;
-  /** The range of a time, such as `3.6–4.9`; otherwise empty. */
+  /** The range of a time, such as `3.6–4.9`, or of a count that varied; otherwise empty. */
   readonly range: string;
 }
 
@@ -85,7 +88,8 @@ function toCell(row: CompareRow, id: CompareMetric | 'failed'): CompareCell {
   const stats = row[id];
   if (stats === null) return { value: null, text: '', range: '' };
   const isTime = id === 'latencyMs' || id === 'recordsPerSecond';
-  const range = isTime ? `${formatFigure(id, stats.min)}–${formatFigure(id, stats.max)}` : '';
+  const hasVaried = (id === 'batches' || id === 'requests') && stats.max > stats.min * COUNT_SPREAD;
+  const range = isTime || hasVaried ? `${formatFigure(id, stats.min)}–${formatFigure(id, stats.max)}` : '';
   return { value: stats.median, text: formatFigure(id, stats.median), range };
 }
 

@@ -52,6 +52,13 @@ function conclude(setting: string, ...rows: readonly CompareRow[]): readonly str
 
 const compressed = (ratio: number) => ({ ratio: range(ratio), bytesOnDisk: range(1_000_000 / ratio) });
 
+test('shows the range of a count that varied between the rounds', () => {
+  const rows = [createRow('a', { batches: range(10, 20) }), createRow('b', { batches: range(60, 62) })];
+  const { columns, rows: described } = describeComparison(createView('linger.ms', rows), 'en');
+  const column = columns.findIndex(({ id }) => id === 'batches');
+  expect(described.map(({ cells }) => cells[column]?.range)).toEqual(['10–20', '']);
+});
+
 describe('the conclusion', () => {
   test('names the codecs that compress best, and those that are clearly slower', () => {
     const slow = { latencyMs: range(30, 40), recordsPerSecond: range(10_000, 20_000) };
