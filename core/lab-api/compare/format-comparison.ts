@@ -19,12 +19,19 @@ export function formatComparisonMarkdown(text: ComparisonText): string {
   const [head, ...body] = toGrid(text).map((cells) => `| ${cells.map(escapeMarkdown).join(' | ')} |`);
   const table = [head, `| --- |${' ---: |'.repeat(text.columns.length)}`, ...body].join('\n');
   const conclusion = [`**${escapeMarkdown(text.headline)}**`, ...text.findings.map(escapeMarkdown)].join(' ');
-  return `${[conclusion, table, ...text.notes.map(escapeMarkdown)].join('\n\n')}\n`;
+  return `${[conclusion, table, ...text.notes.map(escapeParagraph)].join('\n\n')}\n`;
 }
 
-/** Escapes inline markup, HTML, and the starts of automatic links. A user's text never begins a line. */
+/** Escapes inline markup, HTML, and the starts of automatic links. */
 function escapeMarkdown(text: string): string {
   return text.replaceAll(/[\r\n]+/g, ' ').replaceAll(/[\\`*_[\]<>|~&$@]|:(?=\/\/)|(?<=www)\./gi, '\\$&');
+}
+
+/** Also escapes the start of a heading, a list or a code block, because a Korean note begins with the file's name. */
+function escapeParagraph(text: string): string {
+  return escapeMarkdown(text)
+    .trimStart()
+    .replace(/^[#+-]|(?<=^\d+)[.)](?=\s)/, '\\$&');
 }
 
 /** Returns a row's figures by name, with the range of each time. These are the columns of the CSV and the fields of `compare --json`. */

@@ -130,3 +130,15 @@ test("keeps the user's text as text in Markdown and CSV", () => {
   const row = { setting: 'acks', value: "'=1|2", bytesOnDisk: '1000000', latencyMsMax: '14' };
   expect(data).toMatchObject([row, row]);
 });
+
+test.each([
+  ['# a.csv', '\\# a.csv'],
+  ['- a.csv', '\\- a.csv'],
+  ['+ a.csv', '\\+ a.csv'],
+  ['1. 주문.csv', '1\\. 주문.csv'],
+  ['12) 주문.csv', '12\\) 주문.csv'],
+  ['    a.csv', 'a.csv'],
+])('keeps the file name "%s" as text where it begins a Korean paragraph', (fileName, expected) => {
+  const text = describeComparison(createView('acks', [createRow('0')], fileName), 'ko');
+  expect(formatComparisonMarkdown(text)).toContain(`\n\n${expected}의 레코드`);
+});
