@@ -32,6 +32,7 @@ const en = {
     'There are too few records to fill a batch, so the ratio and the records per batch are left empty.',
   unfilledWith:
     'With {names}, there are too few records to fill a batch, so the ratio and the records per batch are left empty.',
+  belowPace: 'With {names}, throughput stayed below {rate, number} records per second.',
   untimed: 'There are too few records to time, so latency and throughput are left empty.',
 
   list: '{records, plural, one {# record} other {# records}}',
@@ -39,8 +40,9 @@ const en = {
   file: '{records} from {fileName}',
   pattern: "{records} from the producer's pattern",
   workload:
-    '{records} ({bytes, number} bytes), sent to {partitions, plural, one {# partition} other {# partitions}} ' +
-    '{rate, plural, =0 {as fast as possible} other {at # per second}}, then flushed. Medians of {rounds} rounds.',
+    '{records} ({bytes, number} bytes), sent to a topic with {partitions, plural, one {# partition} other {# partitions}} ' +
+    '{pace, select, none {as fast as possible} kept {at {rate, number} per second} other {at up to {rate, number} per second}}, ' +
+    'then flushed. Medians of {rounds} rounds.',
   config: 'Other settings: {config}.',
   producerConfig:
     "Producer {label}'s other settings{isTransactional, select, true {, without its transactional.id} other {}}: {config}.",
@@ -85,6 +87,7 @@ const ko: typeof en = {
   unfilled: '배치를 채우기에는 레코드가 너무 적어 압축비와 배치당 레코드를 비워 두었습니다.',
   unfilledWith:
     '{names} 사용 시 배치를 채우기에는 레코드가 너무 적어 압축비와 배치당 레코드를 비워 두었습니다.',
+  belowPace: '{names} 사용 시 처리량이 초당 {rate, number}개에 미치지 못했습니다.',
   untimed: '시간을 재기에는 레코드가 너무 적어 지연 시간과 처리량을 비워 두었습니다.',
 
   list: '레코드 {records, number}개',
@@ -92,7 +95,8 @@ const ko: typeof en = {
   file: '{fileName}의 {records}',
   pattern: '프로듀서의 패턴으로 만든 {records}',
   workload:
-    '{records}({bytes, number}바이트)를 파티션 {partitions}개에 {rate, plural, =0 {최대한 빨리} other {초당 #개씩}} 보낸 뒤 flush했습니다. ' +
+    '{records}({bytes, number}바이트)를 파티션이 {partitions}개인 토픽에 ' +
+    '{pace, select, none {최대한 빨리} kept {초당 {rate, number}개씩} other {초당 최대 {rate, number}개씩}} 보낸 뒤 flush했습니다. ' +
     '{rounds}회 측정한 중앙값입니다.',
   config: '나머지 설정: {config}.',
   producerConfig:

@@ -4,7 +4,7 @@ import { groupBy } from '#core/base/group-by.ts';
 import type { ScenarioLanguage } from '../views/scenario-text.ts';
 import { COMPARE_ROUNDS, type CompareRow, type CompareView } from './compare-contract.ts';
 import { COMPARE_TEXT, type CompareTextKey } from './compare-text.ts';
-import { type RankedRow, type Ranking, rankRows } from './rank-rows.ts';
+import { listRowsBelowPace, type RankedRow, type Ranking, rankRows } from './rank-rows.ts';
 
 /** The table's measured columns, in order. */
 export const COMPARE_METRICS = [
@@ -105,9 +105,11 @@ function conclude(writer: Writer): readonly string[] {
   const stored = rows.filter(({ failed }) => failed === 0);
   const unfilled = stored.filter(({ ratio }) => ratio === null).map((row) => ({ row }));
   const untimed = stored.some(({ latencyMs }) => latencyMs === null) ? [say('untimed')] : [];
+  const slow = listRowsBelowPace(view).map((row) => ({ row }));
+  const belowPace = slow.length > 0 ? [say('belowPace', { names: name(...slow), rate: view.plan.rate })] : [];
   // The sizes of a few records say nothing about those of full batches, so they get no verdict.
   if (unfilled.length > 0 && unfilled.length === stored.length)
-    return [...failures, say('unfilled'), ...untimed];
+    return [...failures, say('unfilled'), ...belowPace, ...untimed];
   const rankings = rankRows(view);
   const same = rankings.filter(({ worst }) => !worst);
   const tied = rankings.filter(({ worst, leaders }) => worst && leaders.length > 1);
@@ -125,6 +127,7 @@ function conclude(writer: Writer): readonly string[] {
     ...(same.length > 0 ? [say('same', { metrics: listMetrics(same) })] : []),
     ...(rankings.length === 0 ? [say('nothingToCompare')] : []),
     ...(unfilled.length > 0 ? [say('unfilledWith', { names: name(...unfilled) })] : []),
+    ...belowPace,
     ...untimed,
   ];
 }
@@ -156,8 +159,11 @@ function describeWorkload({ view, say, join }: Writer): string {
   const config = Object.entries(view.config)
     .map((pair) => pair.join('='))
     .join(', ');
+  const { partitions, rate } = plan;
+  const isPaceKept = rows.some((row) => row.recordsPerSecond) && listRowsBelowPace(view).length === 0;
+  const pace = rate === 0 ? 'none' : isPaceKept ? 'kept' : 'limit';
   return [
-    say('workload', { records, bytes, partitions: plan.partitions, rate: plan.rate, rounds: COMPARE_ROUNDS }),
+    say('workload', { records, bytes, partitions, pace, rate, rounds: COMPARE_ROUNDS }),
     producer === null
       ? say('config', { config })
       : say('producerConfig', {

@@ -9,6 +9,8 @@ import type { CompareRow, CompareView } from './compare-contract.ts';
 const GAPS = { bytesOnDisk: 1.03, batches: 1.1, latencyMs: 1.1, recordsPerSecond: 1.1 };
 /** Smaller differences in latency come from the scheduler. */
 const LATENCY_GAP_MS = 0.2;
+/** The share of the pace that counts as keeping it. A round's time includes the wait for its last acknowledgement. */
+const PACE_SHARE_MIN = 0.8;
 
 export type RankedMetric = keyof typeof GAPS;
 export type RankedRow = { readonly row: CompareRow; readonly stats: SummaryStats };
@@ -26,7 +28,10 @@ export interface Ranking {
 }
 
 /** Ranks the rows that stored all records, by each metric that two of them have. The metric that the setting is about comes first. */
-export function rankRows({ plan, rows }: CompareView): readonly Ranking[] {
+export function rankRows(view: CompareView): readonly Ranking[] {
+  const { plan, rows } = view;
+  // At a pace that every row keeps, throughput only repeats it.
+  const isPaced = plan.rate > 0 && listRowsBelowPace(view).length === 0;
   const metrics: readonly RankedMetric[] = plan.setting.startsWith('compression.')
     ? ['bytesOnDisk', 'latencyMs', 'recordsPerSecond']
     : ['latencyMs', 'recordsPerSecond', 'batches', 'bytesOnDisk'];
@@ -34,9 +39,16 @@ export function rankRows({ plan, rows }: CompareView): readonly Ranking[] {
     const ranked = rows.flatMap((row) =>
       row.failed === 0 && row[metric] ? { row, stats: row[metric] } : [],
     );
-    // At a fixed pace, throughput only repeats the pace.
-    return ranked.length < 2 || (metric === 'recordsPerSecond' && plan.rate > 0) ? [] : rank(metric, ranked);
+    return ranked.length < 2 || (metric === 'recordsPerSecond' && isPaced) ? [] : rank(metric, ranked);
   });
+}
+
+/** Returns the rows that stored all records, but more slowly than the plan asked for. */
+export function listRowsBelowPace({ plan, rows }: CompareView): readonly CompareRow[] {
+  return rows.filter(
+    ({ failed, recordsPerSecond }) =>
+      failed === 0 && recordsPerSecond && recordsPerSecond.median < plan.rate * PACE_SHARE_MIN,
+  );
 }
 
 function rank(metric: RankedMetric, ranked: readonly RankedRow[]): Ranking {

@@ -21,7 +21,7 @@ import { type BaseSettings, planVariants } from './plan-variants.ts';
 const PACED_ROUND_SECONDS = 2;
 const PATTERN_RECORDS = 5_000;
 /** A round with less than this is over within a few timer ticks. */
-const TIMED_MIN = { records: 500, bytes: 512 * 1024, pacedRecords: 20 };
+const TIMED_MIN = { records: 500, bytes: 512 * 1024, pacedRecords: 20, pacedSeconds: 0.1 };
 /** Records reach a process in messages of about this size, because serialising one blocks the event loop. */
 const PART_BYTES = 128 * 1024;
 
@@ -144,9 +144,8 @@ function summarize(
   // If no partition has a second batch, only the end of the list closed the batches.
   const isFilled =
     hasRecords && stats((run) => run.batches - run.recordsByPartition.filter(Boolean).length).median > 0;
-  const isTimed =
-    hasRecords &&
-    (rate > 0 ? records >= TIMED_MIN.pacedRecords : records >= TIMED_MIN.records || bytes >= TIMED_MIN.bytes);
+  const isSlowed = rate > 0 && records >= Math.max(TIMED_MIN.pacedRecords, rate * TIMED_MIN.pacedSeconds);
+  const isTimed = hasRecords && (isSlowed || records >= TIMED_MIN.records || bytes >= TIMED_MIN.bytes);
   return {
     records: summary.stored,
     batches: summary.batches,

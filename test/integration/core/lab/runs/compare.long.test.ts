@@ -111,6 +111,12 @@ test('keeps the counts of a short list, and reports failed records', async () =>
   ]);
 });
 
+test('does not time a short list whose pace ends it at once', async () => {
+  const process = addProducer({}, ORDERS.slice(0, 20));
+  const { rows } = await calls['compare.run']({ ...PLAN, values: ['none'], rate: 100_000, process });
+  expect(rows).toMatchObject([{ latencyMs: null, recordsPerSecond: null }]);
+});
+
 test("varies the acks of an idempotent producer's pattern without idempotence, and hides ignored values", async () => {
   const process = addProducer({ acks: 'all', 'enable.idempotence': 'true', 'ssl.key.password': 'hunter2' });
   const view = await calls['compare.run']({ ...PLAN, setting: 'acks', values: ['0', 'all'], process });

@@ -112,9 +112,27 @@ describe('the conclusion', () => {
   });
 });
 
+test('does not claim a pace that a row did not reach', () => {
+  const describeAt = (rate: number, language: 'en' | 'ko' = 'en') => {
+    const slow = createRow('gzip', { recordsPerSecond: range(10_000, 11_000) });
+    const view = createView('compression.type', [createRow('none'), slow]);
+    const { headline, findings, notes } = describeComparison(
+      { ...view, plan: { ...view.plan, rate } },
+      language,
+    );
+    return [headline, ...findings, ...notes].join(' ');
+  };
+  expect(describeAt(10_000)).toContain('at 10,000 per second');
+  expect(describeAt(10_000)).not.toContain('throughput');
+  expect(describeAt(45_000)).toContain('at up to 45,000 per second');
+  expect(describeAt(45_000)).toContain('With gzip, throughput stayed below 45,000 records per second.');
+  expect(describeAt(45_000)).toContain('none has the highest throughput');
+  expect(describeAt(45_000, 'ko')).toContain('초당 최대 45,000개');
+});
+
 test('states the workload', () => {
   expect(describeComparison(createView('acks', [createRow('0')]), 'en').notes[0]).toBe(
-    '5,000 records from orders.jsonl (950,000 bytes), sent to 2 partitions as fast as possible, then flushed. Medians of 5 rounds. ' +
+    '5,000 records from orders.jsonl (950,000 bytes), sent to a topic with 2 partitions as fast as possible, then flushed. Medians of 5 rounds. ' +
       "Producer A's other settings, without its transactional.id: batch.size=16384. The built-in client ignores send.buffer.bytes. " +
       'The topics and partitions that the records name are ignored.',
   );
