@@ -49,6 +49,8 @@ type CreateView = (record: KeyAndValue, fields: RecordFields) => RecordView;
 
 /** The contents of the records whose previews are cut. They are not a field of a view, which is sent to the window and exported. */
 const cutContents = new WeakMap<RecordView, Readonly<Record<'key' | 'value', Content | null>>>();
+/** The last comparison that began with a record. A window asks for the same cached lanes many times per second. */
+const lastCompared = new WeakMap<RecordView, ReadonlyMap<RecordView, RecordView>>();
 
 function createViewFactory(context: PayloadContext): CreateView {
   const schemas = findRecordSchemas(context.topic);
@@ -81,26 +83,39 @@ export function hasCutPreview({ records }: BatchView): boolean {
  * in which the whole records differ. The records must be those that were read, and not copies.
  */
 export function previewTogether(batches: readonly BatchView[]): (batch: BatchView) => BatchView {
-  const cut = batches.flatMap(({ records }) => records.flatMap((record) => cutContents.get(record) ?? []));
-  const [keys, values] = (['key', 'value'] as const).map((part) => {
-    const previews = previewContents(cut.flatMap((contents) => contents[part] ?? []));
+  const cut = batches.flatMap(({ records }) => records.filter((record) => cutContents.has(record)));
+  const [first] = cut;
+  if (first === undefined) return (batch) => batch;
+  const last = lastCompared.get(first);
+  const views =
+    last?.size === cut.length && cut.every((record) => last.has(record)) ? last : compareRecords(cut);
+  lastCompared.set(first, views);
+  const toView = (record: RecordView) => views.get(record) ?? record;
+  return (batch) => (hasCutPreview(batch) ? { ...batch, records: batch.records.map(toView) } : batch);
+}
+
+/** Returns the view of each record with its previews among the others. */
+function compareRecords(records: readonly RecordView[]): ReadonlyMap<RecordView, RecordView> {
+  const compare = (part: 'key' | 'value') => {
+    const previews = previewContents(records.flatMap((record) => cutContents.get(record)?.[part] ?? []));
     const uncertain = [...groupBy(previews.keys(), (content) => previews.get(content)).values()].filter(
       (group) => group.some(({ text, isWhole }) => !isWhole || text !== group[0]?.text),
     );
     return { previews, uncertain: new Set<Content | null>(uncertain.flat()) };
-  });
-  const toView = (record: RecordView): RecordView => {
-    const contents = cutContents.get(record);
-    if (contents === undefined || keys === undefined || values === undefined) return record;
-    const { key, value } = contents;
-    return {
-      ...record,
-      key: (key && keys.previews.get(key)) ?? record.key,
-      value: (value && values.previews.get(value)) ?? record.value,
-      isCompared: !keys.uncertain.has(key) && !values.uncertain.has(value),
-    };
   };
-  return (batch) => (hasCutPreview(batch) ? { ...batch, records: batch.records.map(toView) } : batch);
+  const [keys, values] = [compare('key'), compare('value')];
+  return new Map(
+    records.map((record) => {
+      const { key = null, value = null } = cutContents.get(record) ?? {};
+      const view = {
+        ...record,
+        key: (key && keys.previews.get(key)) ?? record.key,
+        value: (value && values.previews.get(value)) ?? record.value,
+        isCompared: !keys.uncertain.has(key) && !values.uncertain.has(value),
+      };
+      return [record, view];
+    }),
+  );
 }
 
 interface KeyAndValue {

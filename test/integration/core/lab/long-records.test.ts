@@ -66,6 +66,19 @@ test('the table, the lanes, Batches and a consumer show the words that differ', 
   });
 });
 
+test('the lanes of a topic are compared again only when one of them changes', async () => {
+  const { sim, calls, call } = await start(null, 2);
+  const readRecords = async () =>
+    (await call(calls['lanes.list']({ topics: [TOPIC], recordsMax: 200 }))).value.flatMap(({ batches }) =>
+      batches.flatMap(({ records }) => records),
+    );
+  const [first] = await readRecords();
+  expect((await readRecords())[0]).toBe(first);
+  const records = [{ partition: 1, key: null, value: createEvent('RETURNED', 2000, 0) }];
+  await call(sim.lab.processes.all()[0]?.command({ kind: 'send', count: 1, records }));
+  expect((await readRecords()).at(-1)?.value).toBe(toPreview('RETURNED'));
+});
+
 test('the records of all partitions are neighbours, and the diagrams survive a crash', async () => {
   const { calls, call } = await start('ORD-1002', 5);
   const readArrows = async () => {
