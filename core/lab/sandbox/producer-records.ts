@@ -102,12 +102,20 @@ function assign(
   position: number,
   changes: Partial<AutoSettings>,
 ): void {
-  // After an edit, a restart still sends again what was not committed.
   const { settings, listCheckpoint } = process;
-  const checkpoint = new Checkpoint(
-    settings.transactionalId === null ? position : Math.min(position, listCheckpoint.decided),
-  );
-  for (const each of processes.listInstances(process)) each.setRecords(position, checkpoint, changes);
+  const count = changes.list?.count ?? 0;
+  const editedId = position > 0 ? settings.list?.id : undefined;
+  // After an edit, a restart still sends again what was not committed.
+  const committed = Math.min(editedId ? count : position, listCheckpoint.decided);
+  const checkpoint =
+    editedId && committed === listCheckpoint.decided
+      ? listCheckpoint
+      : new Checkpoint(settings.transactionalId === null ? position : committed);
+  for (const each of processes.listInstances(process)) {
+    // Each instance has its own place, and one that sends by itself has moved on since the window read it.
+    const keepsPlace = editedId && each.settings.list?.id === editedId && each.listPosition <= count;
+    each.setRecords(keepsPlace ? undefined : position, checkpoint, changes);
+  }
   processes.pruneLists();
 }
 

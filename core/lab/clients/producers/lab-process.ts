@@ -286,8 +286,11 @@ export class LabProcess implements ProcessListener {
     if (rate !== undefined) this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
   }
 
-  /** Continues at an index of its list, with the other records that `changes` sets or else in the same list. Like `setAuto`, it does not wait. */
-  setRecords(position: number, checkpoint: Checkpoint, changes?: Partial<AutoSettings>): void {
+  /**
+   * Continues at an index of its list, or else where it is, with the other records that `changes` sets or else in the same list. Like
+   * `setAuto`, it does not wait.
+   */
+  setRecords(position: number | undefined, checkpoint: Checkpoint, changes?: Partial<AutoSettings>): void {
     const hadList = this.settings.list !== undefined;
     this.listCheckpoint = checkpoint;
     this.settings = { ...this.settings, ...changes };
@@ -296,11 +299,12 @@ export class LabProcess implements ProcessListener {
     if (this.settings.list) this.#publishCounts();
   }
 
-  #sendList(position: number, hasChanged: boolean): void {
+  #sendList(position: number | undefined, hasChanged: boolean): void {
     const { list } = this.settings;
     const records = hasChanged ? ((list && this.#options.findList(list.id)) ?? []) : undefined;
-    this.#listPosition = position;
+    this.#listPosition = position ?? this.#listPosition;
     if (this.#launched === undefined || this.#state === 'dead') return;
+    if (position === undefined) return void this.command({ kind: 'setList', records }).catch(() => undefined);
     this.#listChanges++;
     // A promise would settle only after the reports that arrive together with the response.
     const done = () => void this.#listChanges--;

@@ -84,11 +84,11 @@ export type ProducerCommand =
     }
   /** Like `sendAsync`, with the next records of its list, or a tombstone for the last one. */
   | { readonly kind: 'sendFromList'; readonly id: number; readonly isTombstone: boolean }
-  /** Sets the index of the next record of its list. Without `records`, it keeps the list. */
+  /** Sets its list, the index of the next record, or both. */
   | {
       readonly kind: 'setList';
       readonly id: number;
-      readonly position: number;
+      readonly position?: number | undefined;
       readonly records?: readonly ListRecord[] | undefined;
     }
   | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }

@@ -208,7 +208,7 @@ export class ProducerWorker {
         );
       case 'setList':
         this.#list = command.records ?? this.#list;
-        this.#listPosition = command.position;
+        this.#listPosition = command.position ?? this.#listPosition;
         return;
       case 'setAuto':
         return this.#setAuto(command.auto);

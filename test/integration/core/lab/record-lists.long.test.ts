@@ -305,6 +305,34 @@ test('keeps its place when the list is edited or the producer is configured', as
   ]);
 });
 
+test('leaves each instance at its own place when the list is edited', async () => {
+  const { call, press, readKeys } = await startWith(ORDERS);
+  for (const name of ['producers.send', 'producers.commit', 'producers.send'] as const) await press(name, A);
+  await press('producers.startSecondInstance', A);
+  const edited = ORDERS.with(9, { key: 'fixed', value: 'v', headers: [] });
+  await setList(call, 'A', edited, { position: 2 });
+  expect(await listNext(call)).toEqual(['ORD-1003', 'ORD-1002']);
+  for (const name of ['producers.send', 'producers.send', 'producers.commit'] as const) await press(name, B);
+  await setList(call, 'A', ORDERS, { position: 2 });
+  for (const name of ['producers.kill', 'producers.restart', 'producers.send', 'producers.commit'] as const)
+    await press(name, B);
+  expect(await readKeys()).toEqual(['ORD-1001', 'ORD-1002', 'ORD-1003', 'ORD-1004']);
+  await setList(call, 'B', ORDERS.slice(0, 1), { position: 1 });
+  await setList(call, 'B', ORDERS, { position: 1 });
+  expect(await listNext(call)).toEqual(['ORD-1002', 'ORD-1002']);
+});
+
+test('repeats no record when the list is edited during auto-send', async () => {
+  const { sim, call, press, readKeys } = await startWith(ORDERS, DEFAULT_SETTINGS);
+  await press('producers.setRecords', { ...A, perSecond: 10 });
+  await press('producers.startAuto', A);
+  await sim.waitFor(() => expect(sim.lab.processes.get('A').listPosition).toBeGreaterThan(2));
+  // The window's position is from before the upload.
+  await setList(call, 'A', ORDERS, { position: 1 });
+  await new StepLab(sim).think(3_000);
+  expect(await readKeys()).toEqual(ORDERS.map(({ key }) => key));
+});
+
 test('gives a pattern with a topic and a partition to every instance, and keeps it for the next launch', async () => {
   const { driver, call, press, read } = await startWith(ORDERS);
   await press('producers.startSecondInstance', A);
