@@ -70,6 +70,7 @@ export const PROCESS_SETTINGS = {
         name,
         createdAtMs: time,
         isNamed: optional(flag),
+        isFormer: optional(flag),
         deletionCount: optional(integer),
         hasDeletedRecords: optional(flag),
       }),

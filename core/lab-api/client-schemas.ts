@@ -35,6 +35,7 @@ const datedTopic = { name: topic, createdAtMs: integerBetween(0, Number.MAX_SAFE
 const recordTopic = object({
   ...datedTopic,
   isNamed: optional(boolean()),
+  isFormer: optional(boolean()),
   deletionCount: optional(integerBetween(0, Number.MAX_SAFE_INTEGER)),
   hasDeletedRecords: optional(boolean()),
 });

@@ -11,6 +11,11 @@ export function listNamedTopics({
   return list?.topics ?? (template?.topic === undefined ? [] : [template.topic]);
 }
 
+/** Returns a text that is equal for patterns with the same contents, wherever they are sent. */
+export function toPatternKey(template: RecordTemplate | undefined): string {
+  return JSON.stringify([template?.key, template?.value, template?.headers]);
+}
+
 /** Replaces every `{x}` and `{n}` in a text of a record template. */
 export function fillPlaceholders(text: string, { letter, number }: RecordName): string {
   return text.replaceAll('{x}', letter).replaceAll('{n}', String(number));

@@ -215,6 +215,8 @@ export type DatedTopic = { readonly name: string; readonly createdAtMs: number }
 export type RecordTopic = DatedTopic & {
   /** True if it gets the records that name it. Otherwise it gets those that name no topic. */
   readonly isNamed?: boolean | undefined;
+  /** True if it got records that now name another topic, so that any record of the list can be one of its own. */
+  readonly isFormer?: boolean | undefined;
   /** The topic's number of DeleteRecords requests at that time. Defaults to 0. */
   readonly deletionCount?: number | undefined;
   /** True once there has been another. */

@@ -4,6 +4,7 @@ import { Task } from '#core/base/task.ts';
 import { formatRecordName } from '#core/format/record-content.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { toPatternKey } from '#core/lab-api/record-template.ts';
 import { LIST_TOPICS_MAX, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
 import { countRecordBytes, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
@@ -58,10 +59,8 @@ export function labelNextRecord({ processes }: LabContext, view: ProcessView): P
 export async function setPattern(lab: Lab, process: LabProcess, template: RecordTemplate): Promise<void> {
   await prepareTopics(lab, process.settings, [template]);
   // The same pattern stays with the topics that have its records.
-  const recordTopics =
-    JSON.stringify(template) === JSON.stringify(process.settings.template)
-      ? process.settings.recordTopics
-      : undefined;
+  const isSame = toPatternKey(template) === toPatternKey(process.settings.template);
+  const recordTopics = isSame ? process.settings.recordTopics : undefined;
   assign(lab, process, 0, { template, list: undefined, recordTopics });
 }
 
@@ -84,8 +83,18 @@ export async function setList(
       template: undefined,
       list: { id, count: records.length, topics: listRecordTopics(records), ...origin },
       // An edited list still has the records that were sent.
-      recordTopics: position > 0 ? process.settings.recordTopics : undefined,
+      recordTopics: position > 0 ? markFormerTopics(lab, process, records.slice(0, position)) : undefined,
     }),
+  );
+}
+
+/** Returns the topics of a producer's list, and marks those that got records which an edit gives to another topic. */
+function markFormerTopics(lab: Lab, { settings }: LabProcess, sent: readonly ListRecord[]) {
+  const earlier = (settings.list && lab.processes.lists.find(settings.list.id)) ?? [];
+  const moved = earlier.slice(0, sent.length).filter(({ topic }, index) => topic !== sent[index]?.topic);
+  const names = new Set(moved.map(({ topic }) => topic));
+  return settings.recordTopics?.map((each) =>
+    names.has(each.isNamed ? each.name : undefined) ? { ...each, isFormer: true } : each,
   );
 }
 

@@ -56,12 +56,14 @@ export async function* selectLists(
     const { list } = holders.find(isInScope) ?? {};
     // The key is the topic that a record names, if any.
     const isAllowed = new Map<string | undefined, boolean>();
+    let hasOmittedFormer = false;
     for (const { seq, data } of holders.map(({ configured }) => configured))
       for (const topic of data.recordTopics ?? []) {
         const key = topic.isNamed ? topic.name : undefined;
         isAllowed.set(key, isAllowed.get(key) !== false && isExported(topic, seq));
+        if (topic.isFormer && !isExported(topic, seq)) hasOmittedFormer = true;
       }
-    if (list === undefined || ![...isAllowed.values()].includes(true)) continue;
+    if (list === undefined || hasOmittedFormer || ![...isAllowed.values()].includes(true)) continue;
     const records = (await readList(list)).map((record) =>
       record && isAllowed.get(record.topic) ? record : null,
     );

@@ -6,9 +6,9 @@ import { trimLogs } from '../source/trim-logs.ts';
 import type { ScannedLogs } from './coordinator-records.ts';
 import { omitDeletedContents } from './deleted-records.ts';
 import { findScope } from './find-scope.ts';
-import { omitMovedPatterns } from './moved-patterns.ts';
 import { narrowHistory } from './narrow-history.ts';
 import { narrowLogs } from './narrow-logs.ts';
+import { omitPrivateSettings } from './private-settings.ts';
 import { type ListSource, selectLists } from './select-lists.ts';
 
 /** A captured source, and what the user selected from it. */
@@ -30,7 +30,7 @@ export async function writeSelection(
   const logs = { partitions: contents.snapshot.partitions, scanLog };
   const scope = (await findScope(selected, { logs, history: contents.history }, task)) ?? undefined;
   let { snapshot, history } = contents;
-  history &&= omitMovedPatterns(history, choice);
+  history &&= omitPrivateSettings(history, choice);
   history &&= await omitDeletedContents(history, choice, new Redactor(codecs, random), task);
   if (history && scope) history = await narrowHistory(history, scope, task);
   // A source that was itself filtered already has this check.

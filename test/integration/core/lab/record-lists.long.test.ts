@@ -115,6 +115,11 @@ async function readExportedKeys(path: string): Promise<(string | null)[]> {
   );
 }
 
+async function findMarks(path: string): Promise<string[]> {
+  const text = String(Buffer.concat([...(await readEntries(path)).values()]));
+  return [...new Set(text.match(/MARK-[a-z]+/g))].sort();
+}
+
 test('has the right next order after a second instance, a restart and in another lab', async () => {
   const folder = createFolder();
   const first = await connect(join(folder, 'mine'));
@@ -414,6 +419,50 @@ test('exports a pattern in none of its earlier settings once it has gone to anot
   expect([await hasPattern('payments'), await hasPattern()]).toEqual([false, true]);
   await sim.settle(deleteRecords(sim.lab, 'news', [-1, -1]));
   expect(await hasPattern()).toBe(false);
+});
+
+test('exports no pattern or file name that was replaced before anything was sent', async () => {
+  const { driver, call, press } = await startWith(ORDERS, DEFAULT_SETTINGS);
+  const type = (value: string) =>
+    press('producers.setRecords', { ...A, records: { template: { key: null, value, headers: [] } } });
+  await type('MARK-sent-{n}');
+  await press('producers.send', A);
+  await type('MARK-draft');
+  await setList(call, 'A', ORDERS, { name: 'MARK-wrong.csv' });
+  await setList(call, 'A', ORDERS, { name: 'MARK-used.csv' });
+  await press('producers.send', A);
+  await type('MARK-last');
+  const path = await driver.export();
+  expect(await findMarks(path)).toEqual(['MARK-last', 'MARK-sent', 'MARK-used']);
+  expect(String((await readEntries(path)).get('timeline.ndjson'))).toContain('MARK-sent-{n}');
+  await press('producers.kill', A);
+  await press('producers.dismiss', A);
+  expect(await findMarks(await driver.export())).toEqual(['MARK-sent', 'MARK-used']);
+});
+
+test.each([
+  [undefined, 'audit'],
+  ['audit', undefined],
+])('exports no records without the topic that they went to before (%s, then %s)', async (first, second) => {
+  const { driver, call, press } = await startWith(ORDERS, SHOP);
+  await press('topics.create', { topic: 'audit', partitions: 1 });
+  const record = { key: null, value: 'MARK-secret', headers: [] };
+  const expectOnlyWithBoth = async () => {
+    expect(await findMarks(await driver.export({ topics: [second ?? 'payments'] }))).toEqual([]);
+    expect(await findMarks(await driver.export())).toEqual(['MARK-secret']);
+  };
+  await press('producers.setRecords', { ...A, records: { template: { ...record, topic: first } } });
+  await press('producers.send', A);
+  await press('producers.setRecords', { ...A, records: { template: { ...record, topic: second } } });
+  await expectOnlyWithBoth();
+  const toList = (topic?: string) => [record, ...ORDERS].map((each) => ({ ...each, topic }));
+  await setList(call, 'A', toList(first));
+  await press('producers.send', A);
+  await setList(call, 'A', toList(second), { position: 1 });
+  for (const name of ['producers.send', 'producers.commit'] as const) await press(name, A);
+  await expectOnlyWithBoth();
+  await driver.relaunch();
+  await expectOnlyWithBoth();
 });
 
 test('saves a list once, and adds it to the run that a kill left unfinished', async () => {
