@@ -1,6 +1,7 @@
 /** The fields with which events describe lab processes and what consumers received. */
 import * as v from 'valibot';
 import {
+  contentOf,
   decimal,
   type Field,
   flag,
@@ -13,6 +14,7 @@ import {
   optional,
   preview,
   struct,
+  textOf,
   time,
 } from './event-fields.ts';
 
@@ -29,6 +31,10 @@ const CONFIG: Field<{ readonly [key: string]: string }> = {
   toExported: (config) => Object.fromEntries(Object.entries(config).filter(([key]) => !SECRET_KEY.test(key))),
 };
 
+/** The longest key, value or header of a producer's pattern. */
+export const PATTERN_LENGTH_MAX = 65_536;
+const patternText = textOf(PATTERN_LENGTH_MAX);
+
 /** The settings of a lab process, as in `ProducerSettings`. */
 export const PROCESS_SETTINGS = {
   name,
@@ -44,9 +50,9 @@ export const PROCESS_SETTINGS = {
   autoRate: optional(decimal),
   template: optional(
     struct({
-      key: preview,
-      value: nullable(freeText),
-      headers: list(struct({ key: freeText, value: freeText })),
+      key: contentOf(PATTERN_LENGTH_MAX),
+      value: nullable(patternText),
+      headers: list(struct({ key: patternText, value: patternText })),
       topic: optional(name),
       partition: optional(integer),
     }),

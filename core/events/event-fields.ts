@@ -58,23 +58,32 @@ export const time = metadata(v.pipe(v.number(), v.minValue(-DATE_MS_MAX), v.maxV
 /** An identifier, such as a topic, a client ID, a state or an error name. Always exported. */
 export const name = metadata(boundedString);
 
-/** The start of a record's key, value or header. Exported as null without record contents. */
-export const preview: Field<string | null> = {
-  ...v.nullable(boundedString),
-  toExported(value, scope) {
-    if (value === null || !scope.allowsContents(scope.topic)) return null;
-    return scope.redactor?.redactPreview(value) ?? value;
-  },
-};
+/** Declares a record's key, value or header, or its start. It is exported as null without record contents. */
+export function contentOf(lengthMax: number): Field<string | null> {
+  return {
+    ...v.nullable(v.pipe(v.string(), v.maxLength(lengthMax))),
+    toExported(value, scope) {
+      if (value === null || !scope.allowsContents(scope.topic)) return null;
+      return scope.redactor?.redactPreview(value) ?? value;
+    },
+  };
+}
 
-/** A message or process output, which may quote a record. Exported as an empty string without record contents. */
-export const freeText: Field<string> = {
-  ...boundedString,
-  toExported(value, scope) {
-    if (value === '' || !scope.allowsContents(scope.topic)) return '';
-    return scope.redactor === undefined ? value.slice(0, STRING_LENGTH_MAX) : REDACTED_TEXT;
-  },
-};
+/** Declares a text that may quote a record. It is exported as an empty string without record contents. */
+export function textOf(lengthMax: number): Field<string> {
+  return {
+    ...v.pipe(v.string(), v.maxLength(lengthMax)),
+    toExported(value, scope) {
+      if (value === '' || !scope.allowsContents(scope.topic)) return '';
+      return scope.redactor === undefined ? value.slice(0, lengthMax) : REDACTED_TEXT;
+    },
+  };
+}
+
+/** The start of a record's key, value or header. */
+export const preview = contentOf(STRING_LENGTH_MAX);
+/** A message or process output. */
+export const freeText = textOf(STRING_LENGTH_MAX);
 
 /** A checksum of records. Redaction replaces it, because short contents could be found from it by trying candidates. */
 export const checksum: Field<number> = {

@@ -16,9 +16,10 @@ import {
   record,
   string,
 } from 'valibot';
+import { PATTERN_LENGTH_MAX } from '#core/events/client-fields.ts';
 import { integerBetween, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 
-const recordText = pipe(string(), maxLength(65_536));
+const recordText = pipe(string(), maxLength(PATTERN_LENGTH_MAX));
 /** A `RecordTemplate`. */
 export const recordTemplate = object({
   key: nullable(recordText),

@@ -465,6 +465,17 @@ test.each([
   await expectOnlyWithBoth();
 });
 
+test('exports the longest pattern whole', async () => {
+  const { driver, call, press } = await startWith(ORDERS, DEFAULT_SETTINGS);
+  const text = 'x'.repeat(65_536);
+  const template = { key: text, value: text, headers: [{ key: text, value: text }] };
+  await press('producers.setRecords', { ...A, records: { template } });
+  const { value } = await call('producers.list', await driver.open(await driver.export()));
+  expect(value.map(({ settings }) => JSON.stringify(settings.template).length)).toEqual([
+    JSON.stringify(template).length,
+  ]);
+});
+
 test('saves a list once, and adds it to the run that a kill left unfinished', async () => {
   const { sim, press } = await startWith(ORDERS, SHOP, true);
   for (const name of ['producers.send', 'producers.commit'] as const) await press(name, A);
