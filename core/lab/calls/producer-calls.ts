@@ -85,8 +85,11 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     'producers.sendTombstone': ({ process: id }) => act(id, 'send', sendTombstone),
     'producers.flush': ({ process: id }) => act(id, 'send', (process) => process.command({ kind: 'flush' })),
     'producers.startAuto': ({ process: id }) => startAuto(lab, processes.get(id)),
-    'producers.stopAuto': ({ process: processId }) =>
-      processes.get(processId).setAuto({ transactionsPerSecond: 0 }),
+    'producers.stopAuto': ({ process: id }) => {
+      // A producer that was started or restored in auto mode has no `autoRate` yet.
+      const { transactionsPerSecond, autoRate } = processes.get(id).settings;
+      processes.get(id).setAuto({ transactionsPerSecond: 0, autoRate: transactionsPerSecond || autoRate });
+    },
     'producers.killInTransaction': ({ process: id }) =>
       act(id, 'kill', async (process) => {
         checkNextRecords(lab, process);

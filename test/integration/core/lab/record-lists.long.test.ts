@@ -295,6 +295,12 @@ test.each([SHOP, DEFAULT_SETTINGS])(
   },
 );
 
+test('keeps the rate of a producer that was stored by 0.9.0 while it sent by itself', async () => {
+  const { sim, press } = await startWith(ORDERS, { ...DEFAULT_SETTINGS, transactionsPerSecond: 5 });
+  for (const name of ['producers.stopAuto', 'producers.startAuto'] as const) await press(name, A);
+  expect(sim.lab.processes.get('A').settings.transactionsPerSecond).toBe(5);
+});
+
 test('keeps its place when the list is edited or the producer is configured', async () => {
   const { call, press, read } = await startWith(ORDERS);
   for (const name of ['producers.send', 'producers.commit', 'producers.send'] as const) await press(name, A);
