@@ -133,7 +133,7 @@ const MISSES: Record<
   noLateEndTxn: ['lateEndTxn', 3, /^Deliver EndTxn/],
   replicated: ['failover', 2, /^clearFault/, /^broker.crash .*1/],
   nothingBlocked: ['lso', 2, /^restart-/],
-  crowded: ['lateEndTxn', 1, /"count":300/],
+  crowded: ['lateEndTxn', 1, /^send 300/],
   shared: ['compaction', 1, /^producers.start/, /^send-/],
   changed: ['zombie', 1, /^topics.grow/],
   removed: ['zombie', 1, /^kill-/, /^dismiss-/],
