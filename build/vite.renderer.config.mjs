@@ -22,7 +22,7 @@ export default defineConfig({
     target: BROWSER_TARGETS,
     sourcemap: false,
     // The page loads from disk, so one large chunk costs no download time.
-    chunkSizeWarningLimit: 2500,
+    chunkSizeWarningLimit: 3000,
     assetsInlineLimit: 0,
     // Keeps plugin timing warnings out of the `npm start` output.
     rolldownOptions: { checks: { bundlerTimings: false } },

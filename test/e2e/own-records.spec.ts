@@ -68,4 +68,13 @@ test('a pasted list gives the right next order after a second instance, a reload
     await b.press('Send');
     await expect(b.nextRecord).toHaveText('next last');
   }
+
+  const patternMode = b.editor.getByRole('radio', { name: 'Pattern' });
+  await patternMode.click();
+  await page.keyboard.press('Escape');
+  await b.nextRecord.click();
+  await expect(text, 'a look at Pattern keeps the list').not.toHaveValue('');
+  await patternMode.click();
+  await b.editor.getByRole('button', { name: 'Replace the list' }).click();
+  await expect(b.nextRecord).toContainText('next x-');
 });

@@ -18,7 +18,10 @@ const ITEMS_MAX = 2 * LIST_RECORDS_MAX + 1;
 
 /** Rejects an oversized text as soon as that is certain, so that the rest is never parsed. */
 export function requireCount(count: number, max = ITEMS_MAX): void {
-  if (count > max) throw new MessageError(recordMessage('records.tooMany', { max: LIST_RECORDS_MAX }));
+  if (count > max)
+    throw new MessageError(
+      recordMessage('records.tooMany', { max: LIST_RECORDS_MAX.toLocaleString('en-US') }),
+    );
 }
 
 /** Returns a function that gives the line of a position. The positions must not decrease. */

@@ -83,6 +83,9 @@ export const sandboxEn = {
   'compose.anyPartition': 'automatic',
   'compose.severalLines': 'These {count, number} lines are sent as one value.',
   'compose.asList': 'Read them as a list of records',
+  'compose.patternReplaces':
+    'This producer sends a list of {count, plural, one {# record} other {# records}}. A pattern would replace it.',
+  'compose.replaceList': 'Replace the list',
   'compose.listDropped':
     'The pattern has replaced the list of {count, plural, one {# record} other {# records}}. To keep the list, choose List before you close the editor.',
   'compose.text': 'Text of the list',

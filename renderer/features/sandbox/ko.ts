@@ -82,6 +82,9 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.anyPartition': '자동',
   'compose.severalLines': '이 {count, number}줄은 값 하나로 전송됩니다.',
   'compose.asList': '레코드 목록으로 읽기',
+  'compose.patternReplaces':
+    '이 프로듀서는 레코드 {count, number}개짜리 목록을 보냅니다. 패턴으로 바꾸면 목록이 사라집니다.',
+  'compose.replaceList': '패턴으로 바꾸기',
   'compose.listDropped':
     '레코드 {count, number}개짜리 목록 대신 패턴을 씁니다. 목록을 남기려면 편집기를 닫기 전에 목록을 다시 선택하세요.',
   'compose.text': '목록 내용',

@@ -6,6 +6,7 @@
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import Select from '../../../ui/controls/Select.svelte';
@@ -18,6 +19,8 @@
   const { labStore, cursor } = useLabWindow();
   const sandbox = useSandbox();
   const { t, format } = useText();
+  /** The editor in which Pattern was chosen over a stored list. A look at the other mode must not discard that list. */
+  let askingEditor: RecordsEditor | undefined = $state.raw();
 
   /** Focuses the first field, and ends the editing when the panel disappears, as it does when another client is selected. */
   function holdEditor(panel: HTMLElement, editor: RecordsEditor) {
@@ -47,6 +50,11 @@
     void sandbox.recordsEditor?.openFile(file);
   }
 
+  function replaceList(editor: RecordsEditor): void {
+    askingEditor = undefined;
+    editor.choose({ mode: 'pattern' });
+  }
+
   function listTopics(...shown: string[]) {
     const own = labStore.sandboxTopics.value.flatMap(({ name, isForeign }) => (isForeign ? [] : name));
     return [...new Set([...shown, ...own])].map((name) => ({ value: name, label: name }));
@@ -57,7 +65,8 @@
 
 {#snippet panel(editor: RecordsEditor, process: ProcessView)}
   {@const title = t('compose.title', { process: toProcessLabel(editor.processId) })}
-  {@const ownTopic = process.settings.topic}
+  {@const { topic: ownTopic, list } = process.settings}
+  {@const isAsking = askingEditor === editor && editor.mode === 'list' && list !== undefined}
   {#snippet sending()}
     <Select
       label={t('topic.label')}
@@ -98,12 +107,20 @@
           value,
           label: t(`compose.mode.${value}`),
         }))}
-        value={editor.mode}
-        onChange={(mode) => editor.choose({ mode })}
+        value={isAsking ? 'pattern' : editor.mode}
+        onChange={(mode) => {
+          askingEditor = mode === 'pattern' && list ? editor : undefined;
+          if (!askingEditor && mode !== editor.mode) editor.choose({ mode });
+        }}
       />
       <IconButton icon={X} label={t('ui.close')} onclick={() => sandbox.closeRecords()} />
     </header>
-    {#if editor.mode === 'pattern'}
+    {#if isAsking}
+      <div class="button-row" style:align-items="center">
+        <p class="space">{t('compose.patternReplaces', { count: list.count })}</p>
+        <Button onclick={() => replaceList(editor)}>{t('compose.replaceList')}</Button>
+      </div>
+    {:else if editor.mode === 'pattern'}
       <PatternFields {editor} {sending} />
     {:else}
       <ListFields {editor} {process} {sending} />

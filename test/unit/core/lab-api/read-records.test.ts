@@ -127,7 +127,7 @@ test.each<[string, ReadOptions, string]>([
 test('accepts a list at its limits, and rejects one more record or byte', () => {
   const lines = 'x\n'.repeat(LIST_RECORDS_MAX);
   expect(readRecords(lines).records).toHaveLength(LIST_RECORDS_MAX);
-  expect(() => readRecords(`${lines}x`)).toThrow('more than 10000 records');
+  expect(() => readRecords(`${lines}x`)).toThrow('more than 10,000 records');
   const value = 'x'.repeat(LIST_BYTES_MAX - 3);
   expect(readRecords(`${value}가`).records).toHaveLength(1);
   expect(() => readRecords(`${value}x가`)).toThrow('larger than 8 MiB');
