@@ -111,6 +111,7 @@ for (const partitions of [2, 5])
 
     await produce(kafka, partitions, 0, 1200);
     await expect(uncommitted).toContainText(/1,20\d records/);
+    await lab.call('producers.setRecords', { process, count: 1 });
     await ui.selectClient('A');
     await ui.button('Send').click();
     await expect(main.getByRole('gridcell', { name: ', open,' })).toBeAttached();
