@@ -29,6 +29,8 @@
     sandbox.tab = 'system';
     labWindow.goTo('sandbox');
   }
+  /** Only the sandbox has cards to refer to. Elsewhere, reading them would keep the processes loading. */
+  const cards = $derived(labWindow.workspace === 'sandbox' ? labWindow.labStore.sandboxProcesses : []);
 </script>
 
 {#if session.connectionState === 'connected' && (isDown || isWaiting || rules.length > 0)}
@@ -75,7 +77,7 @@
           {#if index === 0}
             <b>{t('fault.count', { count: rules.length })}</b>
           {/if}
-          {describeFault(fault, labWindow.labStore.sandboxProcesses, t)}
+          {describeFault(fault, cards, t)}
         </p>
         {#if index === 0 && rules.length > 1}
           <Button
