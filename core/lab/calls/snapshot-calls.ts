@@ -3,12 +3,12 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { addLists } from '../clients/add-lists.ts';
 import { deleteDraft, joinStepNotes, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
 import { listExportTopics } from '../export/list-topics.ts';
 import { findRunScope } from '../export/run-scope.ts';
 import { toSnapshotError } from '../export/snapshot-error.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
-import { addLists } from '../sources/embedded/plan-copy.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireRestart } from './lab-calls.ts';
 

@@ -1,13 +1,9 @@
 /** Selects the parts of an untrusted log snapshot that the sandbox can continue from. Everything else is ignored. */
 import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
-import type { Task } from '#core/base/task.ts';
 import { integerBetween, OFFSET_MAX, topic } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { LIST_TOPICS_MAX, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
-import type { ListRecord } from '#core/lab-api/records/record-list.ts';
-import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import {
   CLUSTER_FILE,
@@ -87,38 +83,6 @@ export async function planCopy(disk: Disk, source: DirectoryLogSource): Promise<
     .filter(({ settings }) => topics.has(settings.topic) && topics.has((settings.consumer ?? settings).topic))
     .slice(0, LIVE_PROCESSES_MAX);
   return { archive, state, clients, omittedClients: processes.length - clients.length };
-}
-
-/**
- * Gives the clients of a plan the records that the snapshot has of their lists. Each continues with the first of them that it had not
- * committed, and one without any gets the default pattern.
- * @throws {LabError} If a list is damaged.
- */
-export async function addLists(
-  clients: readonly StoppedClient[],
-  { archive }: DirectoryLogSource,
-  task: Task,
-): Promise<StoppedClient[]> {
-  const files = new Map<string, readonly (ListRecord | null)[]>();
-  const completed: StoppedClient[] = [];
-  for (const client of clients) {
-    const { list, recordTopics, ...settings } = client.settings;
-    if (list === undefined) {
-      completed.push(client);
-      continue;
-    }
-    const stored = files.get(list.id) ?? (await archive?.readList(list.id, task)) ?? [];
-    files.set(list.id, stored);
-    const records = stored.filter((record) => record !== null);
-    const topics = listRecordTopics(records);
-    if (topics.length > LIST_TOPICS_MAX) throw labError('BAD_INPUT', recordMessage('records.corrupt'));
-    const listPosition = stored.slice(0, client.listPosition).filter(Boolean).length;
-    const kept = { list: { ...list, count: records.length, topics }, recordTopics, template: undefined };
-    completed.push(
-      records.length > 0 ? { settings: { ...settings, ...kept }, records, listPosition } : { settings },
-    );
-  }
-  return completed;
 }
 
 /** Returns undefined if the cluster file is invalid. @throws {LabError} If the logs come from Apache Kafka. */
