@@ -129,8 +129,7 @@ test('gives different keys and values different labels', async ({ page, lab }) =
   const ui = new LabPage(page);
   await ui.open(lab.url);
   for (const [index, [family, texts]] of Object.entries(FAMILIES).entries()) {
-    // A preview omits the middle of a longer text, so only the offsets can tell such texts apart.
-    const count = new Set(texts.map((text) => text.slice(0, 80) + text.slice(-32))).size;
+    const count = new Set(texts).size;
     const countLabels = (labels: string[]) => new Set(labels.slice(-texts.length)).size;
     const messages = texts.map((text) => ({ key: text, value: text }));
     await lab.call('topics.create', { topic: `list${index}`, partitions: 1 });
