@@ -738,6 +738,7 @@ const DIRECT_EVENTS = {
     'A guided scenario advanced or ended.',
   ),
 
+  'rerun.changed': event({}, 'An experiment that is run again began or ended a step.'),
   'opened.changed': event(
     {
       /** The ID of the log source, such as `o1`. */

@@ -18,6 +18,7 @@ import {
 } from 'valibot';
 import { PATTERN_LENGTH_MAX } from '#core/events/client-fields.ts';
 import { integerBetween, partitionNumber, topic, transactionalId } from './common-schemas.ts';
+import { listSetting } from './records/list-setting.ts';
 
 const recordText = pipe(string(), maxLength(PATTERN_LENGTH_MAX));
 /** A `RecordTemplate`. */
@@ -31,7 +32,8 @@ export const recordTemplate = object({
 /** Transactions or sends per second in auto mode. */
 export const rate = pipe(number(), minValue(0), maxValue(1000));
 
-const datedTopic = { name: topic, createdAtMs: integerBetween(0, Number.MAX_SAFE_INTEGER) };
+/** The fields of a `DatedTopic`. */
+export const datedTopic = { name: topic, createdAtMs: integerBetween(0, Number.MAX_SAFE_INTEGER) };
 
 const recordTopic = object({
   ...datedTopic,
@@ -69,4 +71,10 @@ export const consumerFields = {
   commitMode,
 };
 /** A `ConsumerSettings`. */
-export const consumerSettings = object({ ...consumerFields, role: picklist(['consumer', 'processor']) });
+const consumerSettings = object({ ...consumerFields, role: picklist(['consumer', 'processor']) });
+/** The stored settings of a producer, consumer or processor. */
+export const clientSettings = object({
+  ...producerSettings.entries,
+  consumer: optional(consumerSettings),
+  list: optional(listSetting),
+});

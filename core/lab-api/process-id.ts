@@ -5,6 +5,8 @@
 import { isExternalInstance, toExternalClientId } from '#core/base/external-process.ts';
 
 const SEPARATOR = '@';
+/** Matches a label: its letter and its round. */
+export const PROCESS_LABEL = /^([A-Z])(\d{0,4})$/;
 
 /** Returns the ID of the process with `label` in run number `run`. In run 0, the initial sandbox, the ID equals the label. */
 export function createProcessId(label: string, run: number): string {

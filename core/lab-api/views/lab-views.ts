@@ -262,6 +262,8 @@ export type ProducerSettings = {
 
 /** The file name of a copied log snapshot, and its author's title and description, which may be empty. */
 export type SnapshotCopyView = {
+  /** True if the lab began empty, to run an experiment again. `name` is then empty unless the experiment came from a file. */
+  readonly isRerun?: boolean | undefined;
   readonly name: string;
   readonly title: string;
   readonly description: string;

@@ -1,22 +1,12 @@
+import { toConsumerProcess } from '#core/lab-api/consumer-process.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import { rejectInternalTopic } from '../sandbox/sandbox-topics.ts';
 import { listExternalClients } from '../views/external-client-views.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 import type { SourceQueries } from './source-queries.ts';
-
-/** The producer settings of every processor. */
-const PROCESSOR_SETTINGS = {
-  recordsPerTransaction: 1,
-  transactionsPerSecond: 0,
-  // A long timeout gives the user time to examine an open transaction.
-  transactionTimeoutMs: 600_000,
-  // A long max.block.ms makes a commit wait for a stopped broker, because a commit that has timed out cannot be aborted.
-  config: { 'max.block.ms': '86400000', 'request.timeout.ms': '5000' },
-};
 
 /** The query that lists external clients. */
 export const CLIENT_QUERIES: SourceQueries<'clients'> = {
@@ -41,13 +31,7 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers'> {
           labMessage('lab.processorLoop', { topic: output.topic }),
           'hint.differentName',
         );
-      const settings: ProducerSettings = {
-        ...PROCESSOR_SETTINGS,
-        ...(output ?? { ...source, config: {} }),
-        name: input.groupId,
-        consumer: { ...input, role: output === null ? 'consumer' : 'processor' },
-      };
-      return startProcess(lab, settings, 'sandbox');
+      return startProcess(lab, toConsumerProcess({ ...input, output }), 'sandbox');
     },
     'consumers.setCommitMode': ({ process: processId, commitMode }) =>
       lab.processes.get(processId).setCommitMode(commitMode),

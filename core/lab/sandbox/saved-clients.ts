@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
 import type { EventType, Json } from '#core/events/events.ts';
+import { PROCESS_LABEL } from '#core/lab-api/process-id.ts';
 import { listPosition } from '#core/lab-api/records/list-setting.ts';
-import { PROCESS_LABEL } from '../clients/producers/process-manager.ts';
 import { NUMBERED_IDS_MAX } from '../clients/producers/record-numbers.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
 import type { LabContext } from '../runs/lab-context.ts';

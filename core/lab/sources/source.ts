@@ -2,9 +2,12 @@ import type { Task } from '#core/base/task.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import type { Experiment, MissingReason } from '#core/lab-api/experiment/experiment.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
+import type { ListSetting } from '#core/lab-api/records/list-setting.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import type { Note, Story, StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
@@ -27,6 +30,11 @@ export interface StoryRequest {
   /** Replaces the stored notes. The story lacks the notes on the steps of other topics and runs. */
   readonly notes?: readonly Note[] | undefined;
 }
+
+/** A source's experiment with a function that returns each of its lists whole, or why it has none. */
+export type SourceExperiment =
+  | { readonly experiment: Experiment; readList(list: ListSetting): Promise<readonly ListRecord[]> }
+  | { readonly missing: MissingReason };
 
 /**
  * Anything that the window can show: the lab's cluster, a lesson's cluster, a remote cluster, or an opened directory or log snapshot.
@@ -54,6 +62,8 @@ export interface Source {
   readonly isLesson?: boolean;
   /** Returns a story, or null if there are only logs. */
   readStory(task: Task, request?: StoryRequest): Promise<Story | null>;
+  /** Returns what the user did in the sandbox. A source without this has no experiment. */
+  readExperiment?(task: Task): Promise<SourceExperiment>;
   /** Returns the recorded events and requests, or null if there are only logs. */
   readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */

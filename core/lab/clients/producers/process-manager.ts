@@ -4,7 +4,7 @@ import { findFreeName } from '#core/base/free-name.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { createProcessId, toProcessLabel } from '#core/lab-api/process-id.ts';
+import { createProcessId, PROCESS_LABEL, toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -16,8 +16,6 @@ import { RecordNumbers } from './record-numbers.ts';
 
 /** Without I, which a sentence such as "I fenced H" turns into a pronoun. */
 const LETTERS = 'ABCDEFGHJKLMNOPQRSTUVWXYZ';
-/** Matches a label: its letter and its round. */
-export const PROCESS_LABEL = /^([A-Z])(\d{0,4})$/;
 /** The maximum number of running processes. Each uses about 50 MB of memory. */
 export const LIVE_PROCESSES_MAX = 24;
 

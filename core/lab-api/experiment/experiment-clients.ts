@@ -1,0 +1,87 @@
+/** The clients of an experiment, and the settings of theirs that the user can change before running it again. */
+import { toConsumerProcess } from '../consumer-process.ts';
+import type { ListSetting } from '../records/list-setting.ts';
+import type { ProducerSettings } from '../views/lab-views.ts';
+import type { ExperimentStep } from './experiment.ts';
+import type { SettingChange } from './experiment-contract.ts';
+import type { StepAction } from './step-inputs.ts';
+
+/** A client as a step starts it. */
+export type ExperimentClient = {
+  readonly process: string;
+  /** The index of that step. */
+  readonly index: number;
+  readonly settings: ProducerSettings;
+};
+
+/** Returns the clients in the order of their starts. A letter comes again if a recipe has freed it. */
+export function listClients(steps: readonly ExperimentStep[]): readonly ExperimentClient[] {
+  const latest = new Map<string, ProducerSettings>();
+  return steps.flatMap((step, index) => {
+    if (step.call === 'producers.configure') latest.set(step.input.process, step.input.settings);
+    return listStartedSettings(step, latest).flatMap((settings, position) => {
+      const process = step.started[position];
+      if (process === undefined || settings === undefined) return [];
+      latest.set(process, settings);
+      return { process, index, settings };
+    });
+  });
+}
+
+function listStartedSettings({ call, input }: StepAction, latest: ReadonlyMap<string, ProducerSettings>) {
+  if (call === 'producers.start') return [input];
+  if (call === 'sandbox.load') return input.producers;
+  if (call === 'clients.restore') return [input.settings];
+  if (call === 'consumers.start') return [toConsumerProcess(input)];
+  return call === 'producers.startSecondInstance' ? [latest.get(input.process)] : [];
+}
+
+/** Returns the letters of the clients that a step acts on. Those that it starts are in `started`. */
+export function listActors({ input }: StepAction): readonly string[] {
+  if (input === null) return [];
+  if ('processes' in input) return input.processes;
+  if ('message' in input) return [input.message.process];
+  return 'process' in input && input.process !== undefined ? [input.process] : [];
+}
+
+/** Returns the list of records that a step gives to a producer, if any. */
+export function findStepList({ call, input }: StepAction): ListSetting | undefined {
+  if (call === 'clients.restore') return input.settings.list;
+  return call === 'producers.setRecords' && input.records && 'list' in input.records
+    ? input.records.list
+    : undefined;
+}
+
+/** Returns a client's settings by their Kafka names. A setting that is not set is absent. */
+export function toProperties({ transactionalId, transactionTimeoutMs, config, consumer }: ProducerSettings): {
+  readonly [key: string]: string;
+} {
+  return {
+    ...config,
+    ...(transactionalId !== null && {
+      'transactional.id': transactionalId,
+      'transaction.timeout.ms': String(transactionTimeoutMs),
+    }),
+    ...(consumer && { 'group.id': consumer.groupId, 'isolation.level': consumer.isolation }),
+  };
+}
+
+/** Returns settings with the changes for one letter applied. The result is not validated. */
+export function applyChanges(
+  settings: ProducerSettings,
+  process: string,
+  changes: readonly SettingChange[],
+): ProducerSettings {
+  return changes.filter((change) => change.process === process).reduce(applyChange, settings);
+}
+
+function applyChange(settings: ProducerSettings, { key, value }: SettingChange): ProducerSettings {
+  const { consumer, config } = settings;
+  if (key === 'transactional.id') return { ...settings, transactionalId: value };
+  if (key === 'transaction.timeout.ms') return { ...settings, transactionTimeoutMs: Number(value) };
+  if (consumer && key === 'group.id') return { ...settings, consumer: { ...consumer, groupId: value ?? '' } };
+  if (consumer && key === 'isolation.level')
+    return { ...settings, consumer: { ...consumer, isolation: value as typeof consumer.isolation } };
+  const { [key]: _, ...others } = config;
+  return { ...settings, config: value === null ? others : { ...others, [key]: value } };
+}

@@ -1,0 +1,129 @@
+/** An experiment: the list of what the user did in the sandbox, and what came of each step. It is plain data, and may come from a file. */
+import * as v from 'valibot';
+import { datedTopic } from '../client-schemas.ts';
+import { integerBetween, OFFSET_MAX, topic } from '../common-schemas.ts';
+import { BROKER_COUNTS } from '../views/lab-views.ts';
+import { letter, messageRef, STEP_INPUTS, type StepAction } from './step-inputs.ts';
+
+/** The limits of an experiment that is run again. `records` counts those of Send, and `lists` the distinct lists of records. */
+export const EXPERIMENT_LIMITS = { steps: 500, clients: 100, partitions: 2000, records: 200_000, lists: 20 };
+/** The number of records that an outcome names in each of its rows. */
+export const OUTCOME_LABELS_MAX = 3;
+/** The limit of each list in a step. */
+export const STEP_ITEMS_MAX = 200;
+
+const list = <Item extends v.GenericSchema>(item: Item, max = STEP_ITEMS_MAX) =>
+  v.pipe(v.array(item), v.maxLength(max), v.readonly());
+
+/**
+ * The statuses of a record that reached the leader's log. `stored` is outside a transaction. `lost`: a failover removed it again.
+ * A record that no broker stored has no status, and its step has the error instead.
+ */
+export const RECORD_STATUSES = ['stored', 'open', 'committed', 'aborted', 'lost'] as const;
+
+const recordChange = v.object({
+  process: letter,
+  topic,
+  status: v.picklist(RECORD_STATUSES),
+  /** How often the log has each of these records. */
+  copies: integerBetween(0, 1_000_000),
+  /** How many more of the client's records in the topic have this status and number of copies than before the step. Can be negative. */
+  count: integerBetween(-OFFSET_MAX, OFFSET_MAX),
+  /** The keys, or else the values, of the first few, as previews. They are record contents, and are not compared. */
+  labels: list(v.pipe(v.string(), v.maxLength(1000)), OUTCOME_LABELS_MAX),
+  /** Set if the records come from an auto-send, directly or through a processor. They are then not compared. */
+  isUncounted: v.optional(v.boolean()),
+});
+export type RecordChange = v.InferOutput<typeof recordChange>;
+
+/** The schema of `Outcome`. */
+export const OUTCOME = v.object({
+  records: list(recordChange),
+  /** Kafka's names of the errors that clients got, or a Java exception for one that a client raised itself. Routine retries are left out. */
+  errors: list(v.object({ process: letter, name: v.pipe(v.string(), v.maxLength(200)) })),
+  /** The clients whose transactional ID another instance took over. */
+  fenced: list(letter),
+});
+/** What changed between a step and the next. Only this is compared between two runs. */
+export type Outcome = v.InferOutput<typeof OUTCOME>;
+
+const stepFields = {
+  /** The letters of the clients that it added, in order. */
+  started: list(letter),
+  /** The topics that it names, and those of its clients, by which an export selects it. */
+  topics: list(v.object(datedTopic)),
+  /** The position in the recorded history after which it began, and its time (epoch ms). Playing uses neither. */
+  seq: integerBetween(0, OFFSET_MAX),
+  atMs: integerBetween(0, OFFSET_MAX),
+  outcome: OUTCOME,
+  /** The messages that waited at its end. */
+  waiting: list(messageRef),
+  /** Set if its effects had not ended when the next step began. Its outcome is then compared together with that step's. */
+  isUnsettled: v.optional(v.boolean()),
+  /** `earlier`: it creates something that the lab had before the first step. `timer`: a timeout fired by itself. */
+  origin: v.optional(v.picklist(['earlier', 'timer'])),
+};
+
+export type ExperimentStep = StepAction & v.InferOutput<v.ObjectSchema<typeof stepFields, undefined>>;
+
+/** The schema of `ExperimentStep`. */
+export const EXPERIMENT_STEP = v.variant(
+  'call',
+  Object.entries(STEP_INPUTS).map(([call, input]) =>
+    v.object({ ...stepFields, call: v.literal(call), input }),
+  ),
+) as unknown as v.GenericSchema<unknown, ExperimentStep>;
+
+/**
+ * What running an experiment again does not repeat.
+ * - `external`: what other programs did, and the commands about them.
+ * - `autoSend`: the exact number of records of an auto-send.
+ * - `earlierData`: the records, transactions and offsets that its topics had before the first step.
+ * - `doctor`: Doctor's abort of a transaction.
+ * - `laterSteps`: the steps after the recording reached `EXPERIMENT_LIMITS`.
+ * - `unexported`: the steps of the topics that an export left out.
+ */
+export const OMISSIONS = [
+  'external',
+  'autoSend',
+  'earlierData',
+  'doctor',
+  'laterSteps',
+  'unexported',
+] as const;
+export type Omission = (typeof OMISSIONS)[number];
+
+export const transactionVersion = v.picklist([0, 1, 2]);
+
+/** The schema of `Experiment`. */
+export const EXPERIMENT = v.object({
+  brokerCount: v.picklist(BROKER_COUNTS),
+  /** At the first step. */
+  transactionVersion,
+  steps: list(EXPERIMENT_STEP, EXPERIMENT_LIMITS.steps),
+  omissions: list(v.picklist(OMISSIONS), OMISSIONS.length),
+});
+export type Experiment = v.InferOutput<typeof EXPERIMENT>;
+
+/**
+ * Why a source cannot be run again.
+ * - `empty`: nothing was done in the sandbox, as in a run of the demo, a lesson or a log directory.
+ * - `older`: the log snapshot was written before experiments were recorded.
+ * - `redacted`, `unexported`: the export left the experiment out, by redaction or by its selection.
+ * - `invalid`: it has a step that this version does not know, or that is not valid.
+ * - `tooLarge`: it exceeds `EXPERIMENT_LIMITS`.
+ * - `remote`: the lab runs on a remote cluster.
+ */
+export const MISSING_REASONS = [
+  'empty',
+  'older',
+  'redacted',
+  'unexported',
+  'invalid',
+  'tooLarge',
+  'remote',
+] as const;
+export type MissingReason = (typeof MISSING_REASONS)[number];
+
+/** A source's experiment, or why it has none. */
+export type ExperimentView = { readonly experiment: Experiment } | { readonly missing: MissingReason };
