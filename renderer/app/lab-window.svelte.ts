@@ -5,6 +5,7 @@ import type { ChallengeId, LessonId } from '#core/lab-api/course-outline.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+import type { SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import type { StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { CourseStore } from '../features/course/course-store.svelte.ts';
@@ -280,6 +281,17 @@ export class LabWindow {
     const isRun = (workspace === 'sandbox' || workspace === 'demo') && !this.session.isReadOnly;
     const openTopic = isInspectTab(this.area) ? this.logs.open?.topic : undefined;
     await this.snapshots.openDialog(isRun ? workspace : undefined, { recipe, openTopic });
+  }
+
+  /** Opens the Run again dialog on an opened log snapshot or, by default, on the current run. */
+  openRerun(source?: string): void {
+    this.panels.rerun = { source };
+  }
+
+  /** Opens a saved run, and the Run again dialog on it. */
+  async openSavedRerun(saved: SavedRunView): Promise<void> {
+    await this.opener.showSavedRun(saved);
+    if (this.source.view?.filePath === saved.path) this.openRerun(this.source.openedId);
   }
 
   /** Selects a request by its number. */

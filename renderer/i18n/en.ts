@@ -24,6 +24,8 @@ import { copyEn } from '../features/sandbox/copy/en.ts';
 import { diagramsEn } from '../features/sandbox/diagrams/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
 import { recipesEn } from '../features/sandbox/recipes/en.ts';
+import { rerunBarEn } from '../features/sandbox/rerun/bar/en.ts';
+import { rerunDialogEn } from '../features/sandbox/rerun/dialog/en.ts';
 import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
 import { sourcesEn } from '../features/sources/en.ts';
@@ -67,6 +69,8 @@ export const en = {
   ...presenterEn,
   ...compareEn,
   ...copyEn,
+  ...rerunBarEn,
+  ...rerunDialogEn,
   ...producerDiagramEn,
   ...replayPageEn,
   ...replicaEn,

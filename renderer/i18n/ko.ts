@@ -24,6 +24,8 @@ import { copyKo } from '../features/sandbox/copy/ko.ts';
 import { diagramsKo } from '../features/sandbox/diagrams/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
 import { recipesKo } from '../features/sandbox/recipes/ko.ts';
+import { rerunBarKo } from '../features/sandbox/rerun/bar/ko.ts';
+import { rerunDialogKo } from '../features/sandbox/rerun/dialog/ko.ts';
 import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
 import { sourcesKo } from '../features/sources/ko.ts';
@@ -68,6 +70,8 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...presenterKo,
   ...compareKo,
   ...copyKo,
+  ...rerunBarKo,
+  ...rerunDialogKo,
   ...producerDiagramKo,
   ...replayPageKo,
   ...replicaKo,

@@ -6,7 +6,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabFailure, LabView, SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
-import { reloadPage, saveView } from '../saved-view.ts';
+import { loadView, reloadPage, saveView } from '../saved-view.ts';
 import { createConnector } from './connect.ts';
 import { hasClusterChange, hasRemoval, hasReset, type LabEventBatch } from './event-batch.ts';
 import { trackRefresh } from './refresh-failures.ts';
@@ -163,7 +163,12 @@ export class LabSession {
     if (this.lab !== null && this.lab.startedAtMs !== lab.startedAtMs) {
       if (this.#isSwitching) return;
       // The lab was reset or another cluster was selected. Reloading discards every selection and cache of the old data.
-      if (!this.isRemote && !lab.remote?.isSelected) saveView(null);
+      if (!this.isRemote && !lab.remote?.isSelected) {
+        // A recipe or an experiment can restart the lab in the middle of a talk.
+        const { area, isPresenting } = loadView() ?? {};
+        const staysPresenting = isPresenting && (area === 'sandbox' || lab.snapshotCopy?.isRerun);
+        saveView(staysPresenting ? { area: 'sandbox', isPresenting } : null);
+      }
       reloadPage();
       return;
     }

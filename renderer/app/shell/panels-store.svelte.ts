@@ -10,6 +10,8 @@ export class PanelsStore {
   isResetOpen = $state(false);
   /** Whether the dialog that continues from the selected log snapshot is open. */
   isContinueOpen = $state(false);
+  /** The source whose experiment the Run again dialog shows. Null while the dialog is closed. */
+  rerun: { readonly source: string | undefined } | null = $state.raw(null);
   isBrokerCountOpen = $state(false);
   /** Whether the confirmation for writing to a remote cluster is open. */
   isEnablingWrites = $state(false);
