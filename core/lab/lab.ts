@@ -39,6 +39,7 @@ import {
 import type { ProcessLauncher } from './clients/producers/launcher.ts';
 import { ProcessManager, type StoppedClient } from './clients/producers/process-manager.ts';
 import { RecordLists } from './clients/producers/record-lists.ts';
+import { Recorder } from './experiment/recorder.ts';
 import { listPositionNotes } from './export/drafts.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
 import { SavedRuns } from './export/saved-runs.ts';
@@ -190,6 +191,7 @@ export class Lab implements LabContext {
     [...(this.demo.findStory('demo')?.steps ?? []), ...listPositionNotes(this)].map(({ seq }) => seq),
   );
   readonly processes: ProcessManager;
+  readonly recorder: Recorder;
   readonly workspaces: Workspaces;
   readonly stateReporter: StateReporter;
   readonly #consumers: readonly LabConsumer[];
@@ -377,6 +379,7 @@ export class Lab implements LabContext {
         this.workspaces.admit(workspace, settings);
       },
     });
+    this.recorder = new Recorder(this);
     this.workspaces = this.#createWorkspaces();
     this.#consumers = ISOLATION_LEVELS.map(
       (level) => new LabConsumer(level, { platform: clientPlatform, bus, cluster }),
@@ -461,6 +464,7 @@ export class Lab implements LabContext {
     const { frames, history } = this;
     frames.record(event);
     if (isUserVisibleEvent(event)) history.add(event, frames.isIdleEvent(event));
+    this.recorder.catchUp();
   }
 
   get excerpts(): LabContext['excerpts'] {
@@ -485,6 +489,7 @@ export class Lab implements LabContext {
   }
 
   async #stop(): Promise<void> {
+    this.recorder.close();
     if (this.savedRuns) {
       // The kills and the shutdown that follow are not part of the user's run.
       this.stateReporter.catchUp();
@@ -554,6 +559,7 @@ export class Lab implements LabContext {
     for (const store of [this.journal, this.#idleJournal, this.frames, this.history, this.#excerptKeeper])
       store.clear();
     this.removals.clear();
+    this.recorder.clear();
     this.processes.recordNumbers.clear();
     this.processes.pruneLists();
     this.recipes = [];

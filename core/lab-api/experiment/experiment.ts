@@ -58,6 +58,8 @@ const stepFields = {
   outcome: OUTCOME,
   /** The messages that waited at its end. */
   waiting: list(messageRef),
+  /** The brokers that were missing from an ISR at its end. */
+  outOfSync: v.optional(list(integerBetween(1, 3), 3)),
   /** Set if its effects had not ended when the next step began. Its outcome is then compared together with that step's. */
   isUnsettled: v.optional(v.boolean()),
   /** `earlier`: it creates something that the lab had before the first step. `timer`: a timeout fired by itself. */

@@ -1,4 +1,5 @@
 import type { LabHandlers } from '#core/lab-api/contract.ts';
+import { recordCalls } from '../experiment/record-calls.ts';
 import type { Lab } from '../lab.ts';
 import { createAppCalls } from './app-calls.ts';
 import { createChallengeCalls } from './challenge-calls.ts';
@@ -43,7 +44,7 @@ const SOURCE_QUERIES: SourceQueries = {
 
 /** Returns the handlers of all lab API calls. */
 export function createLabHandlers(lab: Lab): LabHandlers {
-  return {
+  return recordCalls(lab, {
     ...bindSourceQueries(lab, SOURCE_QUERIES),
     ...createAppCalls(lab),
     ...createLabCalls(lab),
@@ -62,5 +63,5 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createVerifyCalls(lab),
     ...createConnectionCalls(lab.state),
     ...createConfigCalls(lab.coordinatorStates),
-  };
+  });
 }

@@ -1,6 +1,7 @@
 import type { Platform } from '#core/base/platform.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
+import type { Experiment } from '#core/lab-api/experiment/experiment.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionedRecord } from '../clients/lab-clients.ts';
@@ -40,6 +41,8 @@ export interface LabContext extends ObservedLab, Recording {
   readonly isStopped: boolean;
   readonly journal: Journal;
   readonly processes: ProcessManager;
+  /** What the user has done in the sandbox since the launch or the last reset. */
+  readonly recorder: { read(): Experiment };
   readonly state: StateStore;
   readonly lanes: LaneViews;
   readonly stateReporter: StateReporter;

@@ -61,6 +61,12 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
     lanes: lab.lanes,
     isLesson: narrator.isLesson,
     readStory: (task, request = {}) => readStory(lab, narrator, request, task),
+    async readExperiment() {
+      if (fetcher) return { missing: 'remote' };
+      const experiment = lab.recorder.read();
+      if (experiment.steps.length === 0) return { missing: 'empty' };
+      return { experiment, readList: (list) => lab.processes.lists.load(list) };
+    },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
     async prepareExport({ createTempDirectory }, exported) {

@@ -78,6 +78,7 @@ export class GroupMember {
   #hasJoined = false;
   #mustRewind = false;
   #isClosed = false;
+  #isBusy = false;
 
   constructor(options: GroupMemberOptions) {
     this.#options = options;
@@ -195,6 +196,9 @@ export class GroupMember {
 
   #report(records: readonly ConsumerRecord[]): void {
     const canCommit = this.#commitMode === 'manual' && this.#requested === undefined && this.#canCommit();
+    const isBusy = records.length > 0 || this.#requested !== undefined;
+    if (isBusy !== this.#isBusy) this.#options.report({ kind: 'memberBusy', isBusy });
+    this.#isBusy = isBusy;
     this.#reporter.report(records, { hasJoined: this.#hasJoined, canCommit });
   }
 

@@ -129,6 +129,7 @@ export class LabProcess implements ProcessListener {
   #exit: ProcessExit | null = null;
   #isKillRequested = false;
   #isWaiting = false;
+  #isMemberBusy = false;
   #ended: Promise<void> = Promise.resolve();
   #resolveEnded: () => void = () => undefined;
   #onResumed: () => void = () => undefined;
@@ -158,6 +159,11 @@ export class LabProcess implements ProcessListener {
       !this.#isWaiting &&
       (this.#pending.size > 0 || this.#pendingRecords > 0 || isAutomatic)
     );
+  }
+  /** True while it has work that ends without the user: its start, a call, unacknowledged records, or a poll's records or commit. */
+  get isBusy(): boolean {
+    const hasWork = this.#pending.size > 0 || this.#pendingRecords > 0 || this.#isMemberBusy;
+    return !this.#isWaiting && (this.#state === 'starting' || (this.#state === 'running' && hasWork));
   }
   /** The number of the last record that it generated. */
   get generatedCount(): number {
@@ -261,6 +267,7 @@ export class LabProcess implements ProcessListener {
     this.#pendingRecords = 0;
     this.#isKillRequested = false;
     this.#isWaiting = false;
+    this.#isMemberBusy = false;
     this.#ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
     });
@@ -515,6 +522,9 @@ export class LabProcess implements ProcessListener {
           runs: toOffsetRuns(report.records),
           records: report.records.slice(-RECEIVED_RECORDS_MAX),
         });
+        return;
+      case 'memberBusy':
+        this.#isMemberBusy = report.isBusy;
         return;
       case 'paused':
         this.#onPaused();

@@ -17,6 +17,8 @@ const RECORDS_PER_WRITE = 250;
 export class RecordLists {
   /** Where the lists are stored. Without it, they are only in memory. */
   directory: string | undefined;
+  /** The lists that are kept even if no producer has them, because a step of the experiment does. */
+  readonly heldIds = new Set<string>();
   readonly #platform: Platform;
   readonly #loaded = new Map<string, readonly ListRecord[]>();
   readonly #writing = new Set<string>();
@@ -71,7 +73,7 @@ export class RecordLists {
       ...this.#loaded.keys(),
       ...files.flatMap(({ name }) => LIST_FILE.exec(name)?.[1] ?? []),
     ])
-      if (!usedIds.includes(id) && !this.#writing.has(id)) this.#remove(id);
+      if (!usedIds.includes(id) && !this.#writing.has(id) && !this.heldIds.has(id)) this.#remove(id);
   }
 
   async #write(id: string, records: readonly ListRecord[]): Promise<void> {

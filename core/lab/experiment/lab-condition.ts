@@ -1,0 +1,81 @@
+/** The conditions of a running lab that the recorder notes at the end of a step, and that the player waits for. */
+import type { Hold } from '#core/history/handlers/faults.ts';
+import { listHolds } from '#core/history/stepping.ts';
+import { PRESENT } from '#core/history/timeline.ts';
+import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { LabProcess } from '../clients/producers/lab-process.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import type { OutcomeTracker } from './outcome-tracker.ts';
+
+type ObservedLab = Pick<LabContext, 'cluster' | 'history' | 'processes'>;
+type Followed = Pick<OutcomeTracker, 'clients' | 'automatic' | 'automaticTopics'>;
+
+/** Returns the waiting messages of some clients, oldest first, each with the name that a step gives it. */
+export function listWaiting(
+  { history }: ObservedLab,
+  { clients }: Followed,
+): readonly { readonly hold: Hold; readonly message: MessageRef }[] {
+  const counts = new Map<string, number>();
+  return listHolds(history, PRESENT).flatMap((hold) => {
+    const { request, fault } = hold;
+    const sender = request.processId ?? history.faults.markerTransactions.get(request)?.processId;
+    if (!sender || !clients.has(sender)) return [];
+    const key = `${sender} ${request.api} ${fault.phase}`;
+    const index = counts.get(key) ?? 0;
+    counts.set(key, index + 1);
+    const api = request.api as MessageRef['api'];
+    return { hold, message: { process: toProcessLabel(sender), api, phase: fault.phase, index } };
+  });
+}
+
+/** Returns the brokers that are missing from the ISR of a partition that they replicate. */
+export function listOutOfSync({ cluster: { metadata, control } }: ObservedLab): readonly number[] {
+  if (control?.brokers().length === 1) return [];
+  const missing = metadata
+    .topics()
+    .flatMap(({ name }) => metadata.partitions(name))
+    .flatMap(({ replicas, isr }) => replicas.filter((nodeId) => !isr.includes(nodeId)));
+  return [...new Set(missing)].sort();
+}
+
+/**
+ * Returns true if nothing more follows from the commands so far, unless a timeout fires or a waiting message is delivered. An auto-send
+ * never ends, so it does not count.
+ * @param timedOutId The transactional ID whose timeout is firing.
+ */
+export function isSettled(lab: ObservedLab, followed: Followed, timedOutId?: string): boolean {
+  const { cluster, history, processes } = lab;
+  if (cluster.control?.brokers().some(({ state }) => state === 'starting' || state === 'stopping'))
+    return false;
+  const hasWaiting = history.faults.held.values().length > 0;
+  return processes.all().every((process) => {
+    const { id, state, settings } = process;
+    const isAutomatic =
+      followed.automaticTopics.has(settings.consumer?.topic ?? '') || settings.transactionsPerSecond > 0;
+    if (!followed.clients.has(id) || (isAutomatic && state === 'running')) return true;
+    const { transactionalId } = settings;
+    const isCompleting =
+      transactionalId !== null &&
+      transactionalId !== timedOutId &&
+      cluster.metadata.transaction(transactionalId)?.isCompleting;
+    return !process.isBusy && (hasWaiting || (!isCompleting && hasCaughtUp(lab, process)));
+  });
+}
+
+/** Returns false while a running consumer has yet to join its group, or to read what it may read. */
+function hasCaughtUp(
+  { cluster: { metadata }, history }: ObservedLab,
+  { id, state, settings }: LabProcess,
+): boolean {
+  const { consumer } = settings;
+  if (consumer === undefined || state !== 'running') return true;
+  const { member } = history.processes.find(id) ?? {};
+  const group = metadata.groups().find(({ groupId }) => groupId === consumer.groupId);
+  if (!member?.hasJoined || group?.state !== 'Stable') return false;
+  return member.assignment.every(({ partition, position }) => {
+    const log = metadata.partition({ topic: consumer.topic, partition });
+    const end = consumer.isolation === 'read_committed' ? log?.lastStableOffset : log?.highWatermark;
+    return (position ?? log?.logStartOffset ?? 0) >= (end ?? 0);
+  });
+}
