@@ -1,27 +1,32 @@
 /** The view of one run in the delivery diagram. */
-import type { LaneView, ProcessView } from './lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { Finding, ResultProducer } from '../experiment/run-result.ts';
+import type { LaneView, ProcessView, RejectedWriteView } from './lab-views.ts';
 
 /** A row has room for a producer and its replacement. */
-const PRODUCERS_MAX = 2;
+export const PRODUCERS_MAX = 2;
 
-/** A transactional producer, and the end of its latest transaction in the lane. */
-export type DeliveryProducer = {
-  readonly id: string;
-  readonly transactionalId: string;
-  readonly epoch: number | null;
-  readonly isKilled: boolean;
-  /** Null if the lane has no transaction of it. */
-  readonly outcome: 'open' | 'committed' | 'aborted' | 'writeRejected' | 'fenced' | null;
+/** The conclusion above a row: the records of a finding, which may be none, or else the number of received records. */
+export type DeliveryVerdict = {
+  readonly kind: Finding | 'received';
+  readonly count: number;
+  readonly examples: readonly { readonly key: string | null; readonly value: string | null }[];
+  /** True if there may be more than `count`. */
+  readonly isLowerBound?: boolean;
 };
 
 /** The producers of a partition, its log, and the records that the lab's read_committed consumer received from it. */
 export type DeliveryView = {
-  readonly producers: readonly DeliveryProducer[];
+  readonly producers: readonly ResultProducer[];
   readonly lane: LaneView;
-  /** Null if unknown. A repeat has the key and the value of an earlier record. */
+  /** Null if unknown. */
   readonly received:
     | readonly { readonly key: string | null; readonly value: string | null; readonly isRepeat: boolean }[]
     | null;
+  /** Null if there is nothing to conclude. */
+  readonly verdict: DeliveryVerdict | null;
+  /** Set for a stored result. `otherCount` is the number of other partitions that differ. */
+  readonly result?: { readonly isOriginal: boolean; readonly otherCount: number };
   /** The numbers of earlier producers, of the topic's other partitions, and of received records that precede the lane. */
   readonly omitted: { readonly producers: number; readonly partitions: number; readonly received: number };
 };
@@ -33,25 +38,19 @@ export function toDeliveryView(
   clientIds: readonly string[],
   partitionCount: number,
 ): DeliveryView {
-  const producers = processes.flatMap((process) => {
-    const { id, clientId, heldEpoch } = process;
-    const { topic, transactionalId } = process.settings;
-    const isSelected = topic === lane.topic && (clientIds.length === 0 || clientIds.includes(clientId));
-    if (!isSelected || transactionalId === null) return [];
-    return {
-      id,
-      transactionalId,
-      epoch: heldEpoch?.epoch ?? null,
-      isKilled: process.status === 'killed',
-      outcome: findOutcome(process, lane),
-    };
-  });
+  const batches = lane.batches.filter(({ marker }) => !marker);
+  const producers = processes
+    .filter(({ settings }) => settings.topic === lane.topic && settings.transactionalId !== null)
+    .filter(({ clientId }) => clientIds.length === 0 || clientIds.includes(clientId))
+    .map((process) => toDeliveryProducer(process, { ...lane, batches }));
   const received = listReceived(lane);
+  const repeats = received?.records.filter(({ isRepeat }) => isRepeat) ?? [];
   return {
     producers: producers.slice(-PRODUCERS_MAX),
     // The producer's card reports a rejection.
     lane: { ...lane, rejectedWrites: [], namesMarkers: true },
     received: received?.records ?? null,
+    verdict: received?.records.length ? { kind: 'repeated', count: repeats.length, examples: repeats } : null,
     omitted: {
       producers: Math.max(0, producers.length - PRODUCERS_MAX),
       partitions: partitionCount - 1,
@@ -60,15 +59,37 @@ export function toDeliveryView(
   };
 }
 
-function findOutcome({ id, status }: ProcessView, lane: LaneView): DeliveryProducer['outcome'] {
-  if (lane.rejectedWrites.some(({ processId, fencing }) => processId === id && fencing))
-    return 'writeRejected';
+/** The rejected writes and the data batches from which a producer's outcome is derived. */
+type Writes = {
+  readonly rejectedWrites: readonly Pick<RejectedWriteView, 'processId' | 'fencing'>[];
+  readonly batches: readonly Pick<BatchView, 'processId' | 'verdict'>[];
+};
+
+/** Returns a producer's card. Its outcome is the end of its latest transaction among `writes`, or null if it has none. */
+export function toDeliveryProducer(process: ProcessView, writes: Writes): ResultProducer {
+  return {
+    id: process.id,
+    transactionalId: process.settings.transactionalId,
+    epoch: process.heldEpoch?.epoch ?? null,
+    isKilled: process.status === 'killed',
+    outcome: findOutcome(process, writes),
+  };
+}
+
+function findOutcome(
+  { id, status }: ProcessView,
+  { rejectedWrites, batches }: Writes,
+): ResultProducer['outcome'] {
+  if (rejectedWrites.some(({ processId, fencing }) => processId === id && fencing)) return 'writeRejected';
   if (status === 'fenced') return status;
-  const verdict = lane.batches.findLast(({ processId, marker }) => processId === id && !marker)?.verdict;
+  const verdict = batches.findLast(({ processId }) => processId === id)?.verdict;
   return verdict === 'open' || verdict === 'committed' || verdict === 'aborted' ? verdict : null;
 }
 
-/** Returns the records of a lane that read_committed received, and the number of its other records. Null if unknown. */
+/**
+ * Returns the records of a lane that read_committed received, and the number of its other records. Null if unknown. Equal previews count
+ * as a repeat, which holds only for the distinct records of the demo and the lessons.
+ */
 export function listReceived({ consumers, batches }: LaneView) {
   const consumer = consumers.find(({ isolation }) => isolation === 'read_committed');
   if (typeof consumer?.deliveredCount !== 'number') return null;

@@ -38,7 +38,7 @@
   const { producers, lane, received, omitted } = $derived(view);
   const ids = $derived(
     new Labels(
-      producers.map((each) => abbreviateNamePrefix(each.transactionalId)),
+      producers.map((each) => abbreviateNamePrefix(each.transactionalId ?? '')),
       'name',
     ),
   );
@@ -92,7 +92,7 @@
           <b>{t('process.epoch', { epoch: epoch ?? t('process.noValue') })}</b>
         </p>
         <p class="id" title="transactional.id: {transactionalId}">
-          ID <Label text={abbreviateNamePrefix(transactionalId)} shorten={ids.fit} />
+          ID <Label text={abbreviateNamePrefix(transactionalId ?? '')} shorten={ids.fit} />
         </p>
         {#if outcome}
           {@const label = t(`figure.delivery.${outcome}`)}
