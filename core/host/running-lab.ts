@@ -8,6 +8,8 @@ import { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import { withTimeoutSignal } from '#core/base/task.ts';
 import { requireOwnDirectory } from '#core/broker/directory-ownership.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { Player } from '#core/lab/experiment/player.ts';
 import { inheritNotes } from '#core/lab/export/drafts.ts';
 import type { SnapshotCopy } from '#core/lab/lab.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
@@ -50,8 +52,8 @@ interface RunningLabOptions {
 }
 
 /**
- * A lab on this machine, and its windows. Changing the number of brokers or continuing from a log snapshot replaces the
- * `Lab`; the windows stay connected.
+ * A lab on this machine, and its windows. Changing the number of brokers, continuing from a log snapshot or running an experiment again
+ * replaces the `Lab`; the windows stay connected.
  */
 export class RunningLab {
   readonly #options: RunningLabOptions;
@@ -161,6 +163,7 @@ export class RunningLab {
     });
     diskReserve.restore();
     if (copy) ignoreDiskError(() => inheritNotes(lab, copy.notes));
+    if (copy?.rerun) lab.rerun = new Player(lab, createLabHandlers(lab), copy.rerun);
     return lab;
   }
 
@@ -168,10 +171,16 @@ export class RunningLab {
     return this.#queue.enqueue(async () => {
       const previous = this.lab;
       const copy = typeof target === 'number' ? undefined : (target ?? undefined);
-      const brokerCount = typeof target === 'number' ? target : copy ? 1 : this.#brokerCount;
+      const brokerCount =
+        typeof target === 'number'
+          ? target
+          : copy
+            ? (copy.rerun?.experiment.brokerCount ?? 1)
+            : this.#brokerCount;
       if (this.#stopped !== undefined) return copy?.remove();
       if (previous.brokerCount === brokerCount && previous.copy === copy) return;
       await this.#options.checkPorts(previous.brokerCount, brokerCount).catch((error: unknown) => {
+        copy?.remove();
         throw labError('FAILED', describeLaunchFailure(error));
       });
       if (!discardsRun)

@@ -129,6 +129,13 @@ export const labMessage = defineMessages({
   'lab.causedBy': '{name}, caused by {cause}',
   'lab.copy.notFromLab':
     'Only a log snapshot from Fencepost’s own brokers has the settings that the sandbox needs.',
+  'lab.rerun.noExperiment': 'This run has no experiment that can be run again.',
+  'lab.rerun.noClient': 'The experiment has no client {process}. Its clients are: {letters}.',
+  'lab.rerun.noSetting': '{key} is not a setting of {process} that can be changed.',
+  'lab.rerun.badValue': 'The value of {key} is not valid for {process}.',
+  'lab.rerun.rejected': '{process} would not start with these settings. {reason}',
+  'lab.rerun.noMessage': 'No such {api} message is waiting.',
+  'lab.rerun.stalled': 'The clients were still waiting long after the step had ended in the original run.',
   'lab.copy.noLogs': 'The snapshot contains no logs.',
   'lab.copy.corrupt': 'The snapshot’s logs or topic settings are corrupt or incomplete.',
   'lab.copy.tooLarge': 'The snapshot has more than {max} partitions.',

@@ -40,6 +40,7 @@ import type { ProcessLauncher } from './clients/producers/launcher.ts';
 import { ProcessManager, type StoppedClient } from './clients/producers/process-manager.ts';
 import { RecordLists } from './clients/producers/record-lists.ts';
 import { Recorder } from './experiment/recorder.ts';
+import type { Rerun, RerunPlan } from './experiment/rerun.ts';
 import { listPositionNotes } from './export/drafts.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
 import { SavedRuns } from './export/saved-runs.ts';
@@ -88,12 +89,14 @@ import { StateReporter } from './sources/state-reporter.ts';
 import { StateStore } from './state-store.ts';
 import { LaneViews } from './views/lane-views.ts';
 
-/** A temporary data directory for one broker, and the clients to list in the sandbox. */
+/** A temporary data directory, and the clients to list in the sandbox. */
 export interface SnapshotCopy extends TemporaryDirectory {
   readonly view: SnapshotCopyView;
   readonly clients: readonly StoppedClient[];
   /** The notes of the snapshot. */
   readonly notes: readonly Note[];
+  /** Set if the directory is empty, and the lab is to play an experiment. A copy of a log snapshot runs on one broker. */
+  readonly rerun?: RerunPlan | undefined;
 }
 
 /** The host services and settings with which a lab starts. */
@@ -223,6 +226,10 @@ export class Lab implements LabContext {
   brokerFallback: LabView['brokerFallback'] = null;
   /** Set by the host if a default port was unavailable. */
   portFallback: LabView['portFallback'] = null;
+  /** Set by the host if this lab plays an experiment. */
+  rerun: Rerun | undefined;
+  /** The replicas that the topics of that experiment had, by name. */
+  readonly placements = new Map<string, readonly (readonly number[])[]>();
   recipes: readonly RecordedRun[] = [];
   /** The logs that recovery truncated while the lab started, for the host's warnings. */
   truncations: readonly LabEvent<'log.recovered'>[] = [];
@@ -255,7 +262,7 @@ export class Lab implements LabContext {
    */
   static async start(options: LabOptions): Promise<Lab> {
     const { platform, port, brokerCount = 1, copy } = options;
-    const transactionVersion = copy ? undefined : options.transactionVersion;
+    const transactionVersion = copy ? copy.rerun?.transactionVersion : options.transactionVersion;
     const { directory, release } = claimClusterDirectory(
       platform.disk,
       options.directory,
@@ -535,6 +542,7 @@ export class Lab implements LabContext {
    * @param beforeDeletion See `Workspaces.clearAll`. It can use the reserved disk space.
    */
   async empty(beforeDeletion: () => void): Promise<void> {
+    this.rerun?.stop();
     // On a full disk, the sandbox's producers would use up the released space.
     await this.processes.clear('sandbox');
     await this.comparisons.clear();
@@ -560,6 +568,8 @@ export class Lab implements LabContext {
       store.clear();
     this.removals.clear();
     this.recorder.clear();
+    this.rerun = undefined;
+    this.placements.clear();
     this.processes.recordNumbers.clear();
     this.processes.pruneLists();
     this.recipes = [];

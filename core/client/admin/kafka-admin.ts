@@ -35,6 +35,8 @@ export interface NewTopic {
   readonly partitions?: number | undefined;
   /** -1 uses the broker default. */
   readonly replicationFactor?: number | undefined;
+  /** The brokers of each partition, in place of the two numbers. */
+  readonly replicas?: readonly (readonly number[])[] | undefined;
   readonly configs?: { readonly [key: string]: string } | undefined;
 }
 
@@ -56,11 +58,14 @@ export class KafkaAdmin {
   /** Creates the topics. Rejects with the first error in the response; other topics may still have been created. */
   async createTopics(topics: readonly NewTopic[], { validateOnly = false } = {}): Promise<void> {
     const body = {
-      topics: topics.map(({ name, partitions, replicationFactor, configs }) => ({
+      topics: topics.map(({ name, partitions, replicationFactor, replicas = [], configs }) => ({
         name,
         numPartitions: partitions ?? -1,
         replicationFactor: replicationFactor ?? -1,
-        assignments: [],
+        assignments: replicas.map((brokerIds, partitionIndex) => ({
+          partitionIndex,
+          brokerIds: [...brokerIds],
+        })),
         configs: Object.entries(configs ?? {}).map(([key, value]) => ({ name: key, value })),
       })),
       timeoutMs: this.#timeoutMs,

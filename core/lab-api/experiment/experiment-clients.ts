@@ -33,7 +33,9 @@ function listStartedSettings({ call, input }: StepAction, latest: ReadonlyMap<st
   if (call === 'sandbox.load') return input.producers;
   if (call === 'clients.restore') return [input.settings];
   if (call === 'consumers.start') return [toConsumerProcess(input)];
-  return call === 'producers.startSecondInstance' ? [latest.get(input.process)] : [];
+  if (call !== 'producers.startSecondInstance') return [];
+  const first = latest.get(input.process);
+  return [first && (input.changes ?? []).reduce(applyChange, first)];
 }
 
 /** Returns the letters of the clients that a step acts on. Those that it starts are in `started`. */
@@ -75,7 +77,11 @@ export function applyChanges(
   return changes.filter((change) => change.process === process).reduce(applyChange, settings);
 }
 
-function applyChange(settings: ProducerSettings, { key, value }: SettingChange): ProducerSettings {
+/** Like `applyChanges`, for one change. */
+export function applyChange(
+  settings: ProducerSettings,
+  { key, value }: Omit<SettingChange, 'process'>,
+): ProducerSettings {
   const { consumer, config } = settings;
   if (key === 'transactional.id') return { ...settings, transactionalId: value };
   if (key === 'transaction.timeout.ms') return { ...settings, transactionTimeoutMs: Number(value) };

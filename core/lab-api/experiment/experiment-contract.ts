@@ -12,16 +12,13 @@ import {
   type Outcome,
   transactionVersion,
 } from './experiment.ts';
-import { letter } from './step-inputs.ts';
+import { letter, settingFields } from './step-inputs.ts';
 
 /** Steps are numbered from 1, including those that the user has unticked. */
 const stepNumber = integerBetween(1, EXPERIMENT_LIMITS.steps + 1);
 const settingChange = v.object({
   process: letter,
-  /** A Kafka name, as in `toProperties`. */
-  key: v.pipe(v.string(), v.maxLength(200)),
-  /** Null unsets it. */
-  value: v.nullable(v.pipe(v.string(), v.maxLength(32_767))),
+  ...settingFields,
 });
 /** A changed setting. It applies whenever that client starts, and not to its second instances, which have letters of their own. */
 export type SettingChange = v.InferOutput<typeof settingChange>;
@@ -29,7 +26,7 @@ export type SettingChange = v.InferOutput<typeof settingChange>;
 const rerunOptions = v.object({
   unticked: v.pipe(v.array(stepNumber), v.maxLength(EXPERIMENT_LIMITS.steps), v.readonly()),
   settings: v.pipe(v.array(settingChange), v.maxLength(100), v.readonly()),
-  /** Replaces the version at the first step. */
+  /** Replaces the version at the first step, and that of every step which sets one. */
   transactionVersion: v.optional(transactionVersion),
   /** The steps before this one are played at once. */
   firstStop: stepNumber,

@@ -51,7 +51,13 @@ const stepFields = {
   /** The letters of the clients that it added, in order. */
   started: list(letter),
   /** The topics that it names, and those of its clients, by which an export selects it. */
-  topics: list(v.object(datedTopic)),
+  topics: list(
+    v.object({
+      ...datedTopic,
+      /** The brokers of each partition, if the step created the topic on several. Their order depends on the lab's other topics. */
+      replicas: v.optional(list(list(integerBetween(1, 3), 3), 1000)),
+    }),
+  ),
   /** The position in the recorded history after which it began, and its time (epoch ms). Playing uses neither. */
   seq: integerBetween(0, OFFSET_MAX),
   atMs: integerBetween(0, OFFSET_MAX),

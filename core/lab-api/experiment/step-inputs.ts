@@ -24,6 +24,14 @@ export const messageRef = v.object({
 });
 export type MessageRef = v.InferOutput<typeof messageRef>;
 
+/** A changed setting of a client. */
+export const settingFields = {
+  /** A Kafka name, as in `toProperties`. */
+  key: v.pipe(v.string(), v.maxLength(200)),
+  /** Null unsets it. */
+  value: v.nullable(v.pipe(v.string(), v.maxLength(32_767))),
+};
+
 const client = v.object({ process: letter });
 /** `process` replaces `match.clientId`, which depends on the lab's earlier clients. */
 const fault = v.object({ rule: FILE_FAULT_RULE, process: v.optional(letter) });
@@ -42,13 +50,18 @@ export const STEP_INPUTS = {
   ...takeInputs('broker.stop', 'broker.crash', 'broker.start', 'broker.pause', 'broker.resume'),
   ...takeInputs('topics.create', 'topics.grow', 'topics.configure', 'topics.delete'),
   ...takeInputs('topics.rollSegment', 'topics.cleanLog', 'lab.setTransactionVersion'),
-  ...takeInputs('producers.start', 'producers.startSecondInstance', 'producers.configure'),
+  ...takeInputs('producers.start', 'producers.configure'),
   ...takeInputs('producers.pause', 'producers.resume', 'producers.kill', 'producers.restart'),
   ...takeInputs('producers.begin', 'producers.commit', 'producers.abort', 'producers.dismiss'),
   ...takeInputs('producers.send', 'producers.sendTombstone', 'producers.flush', 'producers.rewindList'),
   ...takeInputs('producers.startAuto', 'producers.stopAuto', 'producers.killInTransaction'),
   ...takeInputs('consumers.start', 'consumers.setCommitMode', 'sandbox.load', 'sandbox.unload'),
   ...takeInputs('faults.startStepping', 'faults.stopStepping'),
+  /** `changes` is set in a run that was played again with other settings for the new instance. */
+  'producers.startSecondInstance': v.object({
+    ...client.entries,
+    changes: v.optional(v.pipe(v.array(v.object(settingFields)), v.maxLength(200), v.readonly())),
+  }),
   'producers.setRecords': v.object({
     ...client.entries,
     records: v.optional(

@@ -9,6 +9,7 @@ import { createConfigCalls } from './config-calls.ts';
 import { createConnectionCalls } from './connection-calls.ts';
 import { DIAGRAM_QUERIES } from './diagram-calls.ts';
 import { createDoctorCalls, DOCTOR_QUERIES } from './doctor-calls.ts';
+import { createExperimentCalls, EXPERIMENT_QUERIES } from './experiment-calls.ts';
 import { createFaultCalls, FAULT_QUERIES } from './fault-calls.ts';
 import { GROUP_QUERIES } from './group-calls.ts';
 import { createLabCalls, STATE_QUERIES } from './lab-calls.ts';
@@ -29,6 +30,7 @@ const SOURCE_QUERIES: SourceQueries = {
   ...CLIENT_QUERIES,
   ...DIAGRAM_QUERIES,
   ...DOCTOR_QUERIES,
+  ...EXPERIMENT_QUERIES,
   ...FAULT_QUERIES,
   ...GROUP_QUERIES,
   ...LANE_QUERIES,
@@ -53,6 +55,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createRunCalls(lab),
     ...createChallengeCalls(lab),
     ...createCompareCalls(lab),
+    ...createExperimentCalls(lab),
     ...createProducerCalls(lab),
     ...createSandboxCalls(lab),
     ...createClientCalls(lab),

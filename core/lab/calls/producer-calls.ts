@@ -105,7 +105,8 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
   };
 }
 
-async function setRecords(
+/** Implements `producers.setRecords`. */
+export async function setRecords(
   lab: Lab,
   { process: id, records, count, perSecond }: InputOf<'producers.setRecords'>,
 ): Promise<LabProcess> {

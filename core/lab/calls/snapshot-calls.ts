@@ -1,7 +1,7 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import { type StoryText, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { addLists } from '../clients/add-lists.ts';
 import { deleteDraft, joinStepNotes, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
@@ -95,19 +95,23 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   };
 }
 
+/** Returns the text of an opened log snapshot: the user's draft, or else its author's. */
+export async function readArchiveText(lab: Lab, source: string, task: Task): Promise<StoryText> {
+  const { createdAtMs = 0, sizeBytes = 0 } = lab.opened.get(source).archive?.view ?? {};
+  const draft = listDrafts(lab.state).find(({ key }) => key === toArchiveDraftKey(createdAtMs, sizeBytes));
+  return (
+    draft ??
+    (await (await lab.getSource({ source })).readStory(task)) ?? { title: '', description: '', notes: [] }
+  );
+}
+
 function createCopy(lab: Lab, source: string, control: TaskControl | undefined): Promise<SnapshotCopy> {
   const { platform } = lab;
   return requireSnapshots(lab)
     .jobs.run(control, async (task) => {
       const plan = await Lab.planCopy(platform.disk, lab.opened.get(source));
-      const { name, createdAtMs, sizeBytes } = plan.archive;
-      const {
-        title = '',
-        description = '',
-        notes = [],
-      } = listDrafts(lab.state).find(({ key }) => key === toArchiveDraftKey(createdAtMs, sizeBytes)) ??
-      (await (await lab.getSource({ source })).readStory(task)) ??
-      {};
+      const { name } = plan.archive;
+      const { title, description, notes } = await readArchiveText(lab, source, task);
       const clients = await addLists(plan.clients, lab.opened.get(source), task);
       const directory = lab.createClusterDirectory();
       await Lab.writeCopy(platform, plan, directory, task);

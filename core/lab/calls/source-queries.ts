@@ -15,10 +15,10 @@ import { createSchemaCache } from '../sources/logs/schema-cache.ts';
 import type { Recording } from '../sources/recording.ts';
 import type { Source } from '../sources/source.ts';
 
-/** The calls that take a `source`, except for exports, which are jobs of the lab that write files. */
+/** The calls that take a `source`, except for those that write files or restart the lab. */
 export type SourceQueryName = Exclude<
   { [Name in CallName]: 'source' extends keyof InputOf<Name> ? Name : never }[CallName],
-  `snapshots.${string}`
+  `snapshots.${string}` | 'experiments.start'
 >;
 
 /** The handlers of the source queries in the given namespaces, by default in all. */

@@ -27,6 +27,7 @@ export interface LabClientOptions {
 /**
  * Creates a topic through the admin client, so that the request is validated and recorded.
  * @param replicationFactor −1 selects the cluster's default.
+ * @param replicas The brokers of each partition. By default the controller chooses them.
  */
 export function createTopic(
   options: LabClientOptions,
@@ -34,9 +35,16 @@ export function createTopic(
   partitions: number,
   configs?: NewTopic['configs'],
   replicationFactor = -1,
+  replicas?: NewTopic['replicas'],
 ): Promise<void> {
   return withAdmin(options, (admin) =>
-    admin.createTopics([{ name, partitions, replicationFactor, configs }]),
+    admin.createTopics([
+      {
+        name,
+        configs,
+        ...(replicas?.length === partitions ? { replicas } : { partitions, replicationFactor }),
+      },
+    ]),
   );
 }
 

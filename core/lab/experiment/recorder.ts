@@ -9,7 +9,7 @@ import {
   STEP_ITEMS_MAX,
 } from '#core/lab-api/experiment/experiment.ts';
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
-import type { StepAction } from '#core/lab-api/experiment/step-inputs.ts';
+import type { StepAction, StepCall } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import type { ProcessView, ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
@@ -42,6 +42,14 @@ export interface RecorderListener {
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 type OpenStep = Writable<ExperimentStep>;
 
+/** The calls that return the clients which they add. */
+const STARTING_CALLS: readonly StepCall[] = [
+  'producers.start',
+  'producers.startSecondInstance',
+  'consumers.start',
+  'sandbox.load',
+  'clients.restore',
+];
 /** The calls in which a client's own failure is an outcome. Any other failure means that the lab refused the command. */
 const CLIENT_CALL = /^producers\.(begin|commit|abort|flush|send|sendTombstone|killInTransaction)$/;
 
@@ -91,7 +99,7 @@ export class Recorder {
   async record<Result>(intent: Intent, run: () => Result): Promise<Awaited<Result>> {
     const { action, processIds = [] } = intent;
     const step = this.#begin(intent);
-    const isOpenEnded = /\.(start|startSecondInstance|load|setRecords|restore)$/.test(action.call);
+    const isOpenEnded = STARTING_CALLS.includes(action.call) || action.call === 'producers.setRecords';
     if (isOpenEnded) this.#unfinished.add(step);
     const earlierTopics = new Set(this.#lab.cluster.metadata.topics().map(({ id }) => id));
     let finish: (started: readonly string[] | null) => void = () => undefined;
@@ -224,11 +232,23 @@ export class Recorder {
     };
   }
 
-  #dateTopics(names: readonly string[]): ExperimentStep['topics'] {
+  /** @param createdNames The topics that the step creates. */
+  #dateTopics(names: readonly string[], createdNames: readonly string[] = []): ExperimentStep['topics'] {
+    const { metadata, control } = this.#lab.cluster;
+    const isPlaced = (name: string) => createdNames.includes(name) && control?.brokers().length !== 1;
     return [...new Set(names)]
       .filter((name) => TOPIC_NAME.test(name) && !isInternalTopic(name))
       .slice(0, STEP_ITEMS_MAX)
-      .map((name) => ({ name, createdAtMs: this.#lab.cluster.metadata.topic(name)?.createdAtMs ?? 0 }));
+      .map((name) => ({
+        name,
+        createdAtMs: metadata.topic(name)?.createdAtMs ?? 0,
+        ...(isPlaced(name) && {
+          replicas: metadata
+            .partitions(name)
+            .slice(0, 1000)
+            .map(({ replicas }) => replicas),
+        }),
+      }));
   }
 
   /** Adds a step for a topic that none has created. One that appeared during the experiment may have replaced a deleted one. */
@@ -238,7 +258,8 @@ export class Recorder {
     if (topic === undefined || this.#createdTopics.has(topic.id) || this.#unfinished.size > 0) return;
     this.#createdTopics.add(topic.id);
     const step: OpenStep = {
-      ...this.#createStep(describeEarlierTopic(metadata, topic), [name]),
+      ...this.#createStep(describeEarlierTopic(metadata, topic), []),
+      topics: this.#dateTopics([name], [name]),
       origin: 'earlier',
     };
     const { waiting = [], outOfSync, isUnsettled } = this.#steps.at(-1) ?? {};
@@ -278,7 +299,7 @@ export class Recorder {
     earlierTopics?: ReadonlySet<string>,
   ) {
     const { cluster, processes } = this.#lab;
-    const views = /\.(start|startSecondInstance|load|restore)$/.test(step.call)
+    const views = STARTING_CALLS.includes(step.call)
       ? ([result].flat() as Pick<ProcessView, 'id' | 'settings'>[])
       : [];
     const ids = views.map(({ id }) => id);
@@ -312,7 +333,10 @@ export class Recorder {
         ...listInputTopics(step),
         ...clients.flatMap(({ settings }) => listClientTopics(settings)),
       ];
-      step.topics = this.#dateTopics(names);
+      step.topics = this.#dateTopics(
+        names,
+        created.map(({ name }) => name),
+      );
       this.#unfinished.delete(step);
       if (this.#steps.at(-1) === step) {
         this.#steps.pop();

@@ -6,6 +6,7 @@ import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionedRecord } from '../clients/lab-clients.ts';
 import type { ProcessManager } from '../clients/producers/process-manager.ts';
+import type { Rerun } from '../experiment/rerun.ts';
 import type { ObservedLab } from '../sources/lab-state.ts';
 import type { Recording } from '../sources/recording.ts';
 import type { StateReporter } from '../sources/state-reporter.ts';
@@ -43,6 +44,8 @@ export interface LabContext extends ObservedLab, Recording {
   readonly processes: ProcessManager;
   /** What the user has done in the sandbox since the launch or the last reset. */
   readonly recorder: { read(): Experiment };
+  /** Set if the lab plays an experiment. */
+  readonly rerun: Rerun | undefined;
   readonly state: StateStore;
   readonly lanes: LaneViews;
   readonly stateReporter: StateReporter;

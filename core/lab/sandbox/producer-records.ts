@@ -68,14 +68,28 @@ export async function setPattern(lab: Lab, process: LabProcess, template: Record
 export async function setList(
   lab: Lab,
   process: LabProcess,
-  { upload, position = 0, ...origin }: UploadedList,
+  { upload, ...options }: UploadedList,
   transfers: FileTransfers,
 ): Promise<void> {
   const { path } = transfers.getCompletedUpload(upload);
   const read = await readListFile(lab.platform.disk, path, new Task({ clock: lab.clock })).finally(() =>
     transfers.drop(upload),
   );
-  const records = read.filter((record) => record !== null);
+  await giveList(
+    lab,
+    process,
+    read.filter((record) => record !== null),
+    options,
+  );
+}
+
+/** Like `setList`, for records that have been read. */
+export async function giveList(
+  lab: Lab,
+  process: LabProcess,
+  records: readonly ListRecord[],
+  { position = 0, ...origin }: Omit<UploadedList, 'upload'>,
+): Promise<void> {
   if (records.length === 0) throw labError('BAD_INPUT', recordMessage('records.none'));
   await prepareTopics(lab, process.settings, records);
   await lab.processes.lists.add(records, (id) =>

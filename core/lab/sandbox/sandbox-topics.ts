@@ -61,7 +61,15 @@ export async function createSandboxTopic(
     };
     // Reports an invalid config in the same way as editing the topic does.
     lab.cluster.control?.resolveTopicConfigs(overrides);
-    await createTopic(lab, topic, partitions, overrides, replication?.replicationFactor);
+    await createTopic(
+      lab,
+      topic,
+      partitions,
+      overrides,
+      replication?.replicationFactor,
+      lab.placements.get(topic),
+    );
+    lab.placements.delete(topic);
     rememberCreatedTopic(lab, topic);
   }
 }

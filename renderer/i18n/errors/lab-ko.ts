@@ -128,6 +128,14 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.causedBy': '{name}, 원인은 {cause}',
   'lab.copy.notFromLab':
     '샌드박스에 필요한 설정은 Fencepost 내장 브로커에서 내보낸 로그 스냅샷에만 들어 있습니다.',
+  'lab.rerun.noExperiment': '이 실행에는 다시 실행할 수 있는 실험이 없습니다.',
+  'lab.rerun.noClient': '이 실험에 없는 클라이언트입니다: {process}. 이 실험의 클라이언트: {letters}',
+  'lab.rerun.noSetting': '{process}에서 바꿀 수 없는 설정입니다: {key}',
+  'lab.rerun.badValue': '{process}의 {key} 값이 올바르지 않습니다.',
+  'lab.rerun.rejected': '이 설정으로는 클라이언트({process})를 시작할 수 없습니다. {reason}',
+  'lab.rerun.noMessage': '대기 중인 {api} 메시지가 없습니다.',
+  'lab.rerun.stalled':
+    '원래 실행에서 이 단계가 끝난 시점이 한참 지났는데도 클라이언트가 계속 기다리고 있었습니다.',
   'lab.copy.noLogs': '스냅샷에 로그가 없습니다.',
   'lab.copy.corrupt': '스냅샷의 로그나 토픽 설정이 손상되었거나 일부가 빠져 있습니다.',
   'lab.copy.tooLarge': '스냅샷의 파티션이 {max}개를 넘습니다.',

@@ -143,7 +143,7 @@ export class ProcessManager {
   }
 
   /** Lists a sandbox client without running it. `restart` runs it. */
-  addStopped({ settings, label, records, listPosition }: StoppedClient): void {
+  addStopped({ settings, label, records, listPosition }: StoppedClient): LabProcess {
     if (settings.list && records) this.lists.keep(settings.list.id, records);
     const process = this.#register(settings, 'sandbox', label);
     const other = this.listInstances(process).find(
@@ -153,6 +153,7 @@ export class ProcessManager {
     process.announceStopped();
     // A log snapshot or an earlier version's folder has records, but no stored letters.
     this.recordNumbers.reserveLetters(settings.topic, this.#countWriters(settings.topic));
+    return process;
   }
 
   /** Returns a producer and its other instances, which have its transactional ID and its topic. */
@@ -241,6 +242,12 @@ export class ProcessManager {
     this.#runs.delete(workspace);
   }
 
+  /** Makes a label the sandbox's next, unless it or a later one has been used. */
+  skipLabelsBefore(label: string): void {
+    const run = this.#getRun('sandbox');
+    run.labelCount = Math.max(run.labelCount, toLabelIndex(label));
+  }
+
   /** Continues the sandbox's labels after the last one that is still in use: by its processes, or by those with `otherIds`. */
   reuseLabels(otherIds: readonly string[]): void {
     const ids = this.all().flatMap(({ id, workspace }) => (workspace === 'sandbox' ? id : []));
@@ -285,12 +292,17 @@ export class ProcessManager {
 
   /** Labels run from A to Z, then from A2 to Z2, and so on. */
   #takeLabel(workspace: Workspace, lowestLabel = 'A'): [label: string, run: number] {
-    const run = this.#runs.get(workspace) ?? { number: ++this.#lastRunNumber, labelCount: 0 };
-    this.#runs.set(workspace, run);
+    const run = this.#getRun(workspace);
     const index = Math.max(run.labelCount, toLabelIndex(lowestLabel));
     run.labelCount = index + 1;
     const round = Math.floor(index / LETTERS.length) + 1;
     return [`${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}`, run.number];
+  }
+
+  #getRun(workspace: Workspace): { readonly number: number; labelCount: number } {
+    const run = this.#runs.get(workspace) ?? { number: ++this.#lastRunNumber, labelCount: 0 };
+    this.#runs.set(workspace, run);
+    return run;
   }
 
   #findFreeClientId(wanted: string): string {

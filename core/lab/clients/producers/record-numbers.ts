@@ -51,6 +51,13 @@ export class RecordNumbers {
     return [...this.#letterCounts];
   }
 
+  /** Makes a new transactional ID continue another's records after the last committed one. */
+  copy(fromId: string, toId: string): void {
+    const { numbers, series } = this.#byId.get(fromId) ?? {};
+    if (numbers && !this.#byId.has(toId))
+      this.#byId.set(toId, { numbers: new Checkpoint(numbers.decided), series });
+  }
+
   /** Marks a topic's first `count` letters as used. */
   reserveLetters(topic: string, count: number): void {
     this.#letterCounts.set(topic, Math.max(count, this.#letterCounts.get(topic) ?? 0));

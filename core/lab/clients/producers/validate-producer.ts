@@ -9,13 +9,23 @@ import type { Cluster } from '../../sources/cluster.ts';
 import type { LabClientOptions } from '../lab-clients.ts';
 import { buildProducerConfig } from './producer-plan.ts';
 
-/** Validates settings with the constructor that the producer process calls. The producer is closed before it can connect. */
+type Validation = Omit<ProducerValidationView, 'warnings'>;
+
+/** Validates a producer's topic and its config. */
 export async function validateProducer(
+  lab: LabClientOptions,
+  settings: ProducerSettings,
+): Promise<Validation> {
+  const topicError = await findTopicError(lab.cluster, settings.topic);
+  const { errors, ...others } = await validateConfig(lab, settings);
+  return { errors: topicError === undefined ? errors : [topicError, ...errors], ...others };
+}
+
+/** Validates settings with the constructor that the producer process calls. The producer is closed before it can connect. */
+export async function validateConfig(
   { cluster }: LabClientOptions,
   settings: ProducerSettings,
-): Promise<Omit<ProducerValidationView, 'warnings'>> {
-  const topicError = await findTopicError(cluster, settings.topic);
-  const errors = topicError === undefined ? [] : [topicError];
+): Promise<Validation> {
   const table = CLIENT_TABLES.producer[settings.profile ?? '4.x'];
   const ignored = Object.keys(settings.config)
     .filter((key) => !hasKey(table, key))
@@ -28,12 +38,12 @@ export async function validateProducer(
       clientVersion: settings.release ?? settings.profile,
     });
     await producer.close(0);
-    return { errors, notes: producer.configNotes, ignored };
+    return { errors: [], notes: producer.configNotes, ignored };
   } catch (error) {
     if (!(error instanceof ConfigException)) throw error;
     // Java accepts the security protocols that the lab's connection lacks.
     const prefix = error.key === 'security.protocol' ? '' : `${error.javaClass.split('.').at(-1)}: `;
-    return { errors: [...errors, prefix + error.message], notes: [], ignored };
+    return { errors: [prefix + error.message], notes: [], ignored };
   }
 }
 

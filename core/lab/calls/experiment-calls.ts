@@ -1,0 +1,55 @@
+import { LAB_SETTINGS } from '#core/base/broker-directory.ts';
+import { Task } from '#core/base/task.ts';
+import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
+import { planRerun, readExperiment } from '../experiment/plan-rerun.ts';
+import { readRunText } from '../export/drafts.ts';
+import type { Lab } from '../lab.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
+import { requireRestart } from './lab-calls.ts';
+import { readArchiveText } from './snapshot-calls.ts';
+import type { SourceQueries } from './source-queries.ts';
+
+/** The query that returns a source's experiment. */
+export const EXPERIMENT_QUERIES: SourceQueries<'experiments'> = {
+  'experiments.read': async (_, { getSource, clock }, control) => {
+    const found = await readExperiment(await getSource(), new Task({ ...control, clock }));
+    return 'missing' in found ? found : { experiment: found.experiment };
+  },
+};
+
+/** Returns the handlers of the calls that run an experiment again. */
+export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'> {
+  const toView = () => (lab.rerun?.isStopped === false ? lab.rerun.describe() : null);
+  return {
+    'experiments.start': async ({ source: id, discardsRun, ...options }, control) => {
+      const restart = requireRestart(lab);
+      const task = new Task({ ...control, clock: lab.clock });
+      const view = await describeOriginal(lab, id, task);
+      const rerun = await planRerun(
+        lab,
+        await lab.getSource({ source: id }),
+        { ...options, title: view.title },
+        task,
+      );
+      const directory = lab.createClusterDirectory();
+      // This file marks the directory as the lab's own. See `requireOwnDirectory`.
+      lab.platform.disk.replace(`${directory.path}/${LAB_SETTINGS}.json`, '{}');
+      await restart({ ...directory, clients: [], notes: [], view, rerun }, discardsRun);
+    },
+    'experiments.describe': toView,
+    'experiments.next': async ({ number }) => {
+      await lab.rerun?.next(number);
+      return toView();
+    },
+    'experiments.stop': () => lab.rerun?.stop(),
+  };
+}
+
+async function describeOriginal(lab: Lab, source: string | undefined, task: Task): Promise<SnapshotCopyView> {
+  const { title, description } =
+    source === undefined ? readRunText(lab, 'sandbox', lab.demo) : await readArchiveText(lab, source, task);
+  const { archive, filePath } = source === undefined ? {} : lab.opened.get(source);
+  // The name of a saved run's file means nothing to the user.
+  const name = archive && !lab.savedRuns?.has(filePath ?? '') ? archive.view.name : '';
+  return { isRerun: true, name, title, description };
+}

@@ -1,0 +1,370 @@
+import { sleep } from '#core/base/clock.ts';
+import type { Message } from '#core/base/message.ts';
+import { PRESENT } from '#core/history/timeline.ts';
+import type { LabHandlers } from '#core/lab-api/contract.ts';
+import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
+import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
+import type { PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { LabProcess } from '../clients/producers/lab-process.ts';
+import { describeFailure } from '../describe-failure.ts';
+import type { Lab } from '../lab.ts';
+import { createPresentState } from '../sources/lab-state.ts';
+import { toProcessView } from '../views/process-views.ts';
+import { isSettled, listOutOfSync, listWaiting } from './lab-condition.ts';
+import { addOutcomes, hasReached, isSameOutcome, NO_OUTCOME, renameClients } from './outcome.ts';
+import { findMessage, performStep, type Stage } from './perform-step.ts';
+import type { Rerun, RerunPlan } from './rerun.ts';
+import { isSameData } from './same-data.ts';
+
+const POLL_MS = 10;
+/**
+ * How long a settled lab may take to show an expected outcome, because a request without a waiting sender keeps nothing busy. It is
+ * short where another outcome is likely.
+ */
+const GRACE_MS = { unchanged: 8_000, changed: 600 };
+/** How long a step may keep the lab busy beyond the time that it had in the original, and at most. The latter exceeds `delivery.timeout.ms`. */
+const PATIENCE_MS = { extra: 30_000, max: 150_000, afterStall: 3_000 };
+/** The commands that a client offers only in some states, by the name under which it offers them. */
+const OFFERS: { readonly [call: string]: string } = {
+  'producers.begin': 'begin',
+  'producers.send': 'send',
+  'producers.sendTombstone': 'send',
+  'producers.flush': 'send',
+  'producers.commit': 'commit',
+  'producers.abort': 'abort',
+};
+
+/** A recorded step that has begun in this lab. See `RecorderListener`. */
+type Begun = Promise<readonly string[] | null>;
+
+/**
+ * Plays an experiment in an empty lab, one step at a time, and compares the outcomes. The lab's recorder records this run like any
+ * other, and tells the player of every step and outcome. After a step, the player waits for conditions: the lab has settled, and has
+ * the original's outcome, waiting messages and ISRs. If the user did not wait that long in the original, it waits only for the
+ * outcome so far, and compares the steps together at the next one that had settled.
+ */
+export class Player implements Rerun {
+  readonly plan: RerunPlan;
+  isStopped = false;
+  readonly #lab: Lab;
+  readonly #stage: Stage;
+  readonly #clients = new Map<string, LabProcess>();
+  readonly #played: PlayedStep[] = [];
+  #playing: Promise<void> | undefined;
+  /** Set while the player calls a handler, which tells the recorder at once. */
+  #own: { begun?: Begun } | undefined;
+  /** The outcomes since the last comparison, in the original and now, and of the latest step alone. */
+  #expected = NO_OUTCOME;
+  #observed = NO_OUTCOME;
+  #latest = NO_OUTCOME;
+  /** True while the outcomes belong to a command of the user's own. */
+  #isAside = false;
+  /** True if a difference at the next comparison can come from the pace of the steps. */
+  #isPaced = false;
+  #hasOtherTimeouts = false;
+  #hasStalled = false;
+  #addedCount = 0;
+  #newTimeout: RerunView['newTimeout'] = null;
+  #end: RerunView['end'] = null;
+
+  constructor(lab: Lab, calls: LabHandlers, plan: RerunPlan) {
+    this.plan = plan;
+    this.#lab = lab;
+    const originals = listClients(plan.experiment.steps);
+    this.#stage = {
+      lab,
+      calls,
+      clients: this.#clients,
+      lists: plan.lists,
+      changes: plan.changes.settings,
+      findOriginal: (letter) =>
+        originals.findLast(({ process, index }) => process === letter && index < (this.#next?.number ?? 0))
+          ?.settings,
+    };
+    lab.recorder.listener = {
+      onStep: (step, begun) => this.#onStep(step, begun),
+      onOutcome: (change) => this.#onOutcome(change),
+    };
+    this.#run(async () => {
+      while (this.#isActive && (this.#next?.number ?? Infinity) < plan.firstStop) await this.#play();
+    });
+  }
+
+  describe(): RerunView {
+    const { title, changes, experiment } = this.plan;
+    return {
+      title,
+      changes: { ...changes, addedCount: this.#addedCount },
+      omissions: experiment.omissions,
+      stepCount: experiment.steps.length,
+      played: [...this.#played],
+      next: this.#next ?? null,
+      isBusy: this.#playing !== undefined,
+      processIds: Object.fromEntries([...this.#clients].map(([letter, { id }]) => [letter, id])),
+      newTimeout: this.#newTimeout,
+      end: this.#end,
+    };
+  }
+
+  async next(number: number): Promise<void> {
+    if (this.#playing === undefined && this.#isActive && this.#next?.number === number)
+      this.#run(() => this.#play());
+    await this.#playing;
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.#lab.recorder.listener = undefined;
+    this.#lab.bus.publish('rerun.changed', {});
+  }
+
+  get #next(): RerunPlan['steps'][number] | undefined {
+    return this.plan.steps[this.#played.length];
+  }
+
+  get #isActive(): boolean {
+    return !this.isStopped && !this.#lab.isStopped;
+  }
+
+  get #isChanged(): boolean {
+    const { settings, transactionVersion, unticked } = this.plan.changes;
+    return settings.length + unticked.length + this.#addedCount > 0 || transactionVersion !== null;
+  }
+
+  #run(play: () => Promise<void>): void {
+    const { bus, clock, history, stateReporter } = this.#lab;
+    // A step that the user or a timer has begun arrives during an event, which must reach its other subscribers first.
+    this.#playing = sleep(clock, 0)
+      .then(() => bus.publish('rerun.changed', {}))
+      .then(play)
+      .finally(() => {
+        this.#playing = undefined;
+        if (!this.#isActive) return;
+        if (this.#next === undefined) {
+          stateReporter.flush();
+          this.#end = { verdict: this.#judge(), seq: history.last };
+        }
+        bus.publish('rerun.changed', {});
+      });
+  }
+
+  #judge(): NonNullable<RerunView['end']>['verdict'] {
+    const status = this.#played.find((each) => each.status !== 'same' && each.status !== 'unneeded')?.status;
+    return status === 'skipped'
+      ? 'incomplete'
+      : status === 'differs' || status === 'timing'
+        ? status
+        : 'same';
+  }
+
+  #toLetter = (label: string): string | undefined =>
+    [...this.#clients].findLast(([, client]) => client.label === label)?.[0];
+
+  #onOutcome(change: Partial<Outcome>): void {
+    if (this.#isAside) return;
+    const renamed = renameClients(change, this.#toLetter);
+    this.#observed = addOutcomes(this.#observed, renamed);
+    this.#latest = addOutcomes(this.#latest, renamed);
+  }
+
+  #onStep(step: ExperimentStep, begun: Begun): void {
+    const next = this.#next;
+    if (this.#own) this.#own.begun = begun;
+    if (this.#own || next === undefined) return;
+    if (this.#playing === undefined && this.#isSameAction(step, next.step)) {
+      this.#isAside = false;
+      this.#latest = NO_OUTCOME;
+      this.#run(() => this.#play(begun));
+    } else if (step.origin === 'timer') {
+      this.#newTimeout ??= { number: next.number, step };
+      this.#hasOtherTimeouts = true;
+      void sleep(this.#lab.clock, 0).then(() => this.#lab.bus.publish('rerun.changed', {}));
+    } else if (step.call !== 'faults.startStepping' || !step.input.isTurn) {
+      const wasAside = this.#isAside;
+      this.#isAside = this.#playing === undefined;
+      this.#addedCount++;
+      void begun.then((started) => {
+        if (started !== null) return;
+        this.#addedCount--;
+        this.#isAside &&= wasAside;
+      });
+    }
+  }
+
+  /** Returns true if a step of this lab does what a step of the original does. One that starts a changed client does not. */
+  #isSameAction(step: ExperimentStep, original: ExperimentStep): boolean {
+    const rename = (key: string, value: unknown) =>
+      key === 'process' ? this.#toLetter(String(value)) : value;
+    return (
+      step.call === original.call &&
+      isSameData(JSON.parse(JSON.stringify(step.input, rename)), original.input) &&
+      (original.started.length === 0 || this.plan.changes.settings.length === 0)
+    );
+  }
+
+  /** @param begun Set if the user or a timer has already begun the step. */
+  async #play(begun?: Begun): Promise<void> {
+    const { number, step } = this.#next as RerunPlan['steps'][number];
+    const outOfSync = this.plan.steps[this.#played.length - 1]?.step.outOfSync ?? [];
+    if (!this.#isChanged && !isSameData(listOutOfSync(this.#lab), outOfSync)) this.#hasOtherTimeouts = true;
+    this.#expected = addOutcomes(this.#expected, step.outcome);
+    let reason: Message | undefined;
+    if (begun === undefined) {
+      this.#isAside = false;
+      await this.#waitUntil(() => this.#applies(step), true);
+      this.#latest = NO_OUTCOME;
+      if (this.#isActive) reason = await this.#perform(step);
+    } else this.#adopt(step, await Promise.race([begun, this.#whenStarted(step)]));
+    const isUnneeded =
+      reason !== undefined && 'message' in (step.input ?? {}) && isSameOutcome(step.outcome, NO_OUTCOME);
+    if (!(await this.#settle(step))) {
+      this.#hasStalled = true;
+      if (!this.#isChanged) reason ??= labMessage('lab.rerun.stalled');
+    }
+    if (!this.#isActive) return;
+    this.#played.push({ number, ...this.#compare(step, isUnneeded ? undefined : reason, isUnneeded) });
+  }
+
+  #compare(
+    step: ExperimentStep,
+    reason: Message | undefined,
+    isUnneeded: boolean,
+  ): Omit<PlayedStep, 'number'> {
+    const [expected, outcome] = [this.#expected, this.#observed];
+    const isLast = this.#played.length === this.plan.steps.length - 1;
+    this.#isPaced ||= step.isUnsettled === true;
+    const isTiming =
+      this.#hasOtherTimeouts ||
+      (!this.#isChanged && (this.#isPaced || this.plan.experiment.omissions.includes('autoSend')));
+    const isSame = isSameOutcome(expected, outcome);
+    const agreed = isUnneeded ? 'unneeded' : 'same';
+    if (reason === undefined && step.isUnsettled && !isLast && !isSame)
+      return { step, outcome: this.#latest, status: agreed };
+    this.#expected = NO_OUTCOME;
+    this.#observed = NO_OUTCOME;
+    this.#isPaced = step.isUnsettled === true;
+    if (reason === undefined && isSame) return { step, outcome: this.#latest, status: agreed };
+    // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
+    const isDifference = !isSame && (reason === undefined || this.#isChanged);
+    const status = isTiming ? 'timing' : isDifference ? 'differs' : 'skipped';
+    return { step: { ...step, outcome: expected }, outcome, status, reason };
+  }
+
+  /** Returns false while a step's client does not offer its command, or its message does not wait. */
+  #applies({ call, input }: ExperimentStep): boolean {
+    if (call === 'faults.release' || call === 'faults.timeOut')
+      return findMessage(this.#stage, input.message) !== undefined;
+    const letter = input !== null && 'process' in input ? input.process : undefined;
+    const client = this.#lab.history.processes.find(this.#clients.get(letter ?? '')?.id ?? '', PRESENT);
+    const offer = OFFERS[call];
+    if (offer === undefined || client === undefined) return true;
+    return toProcessView(client, createPresentState(this.#lab)).availableCommands.some(
+      (each) => each === offer,
+    );
+  }
+
+  /** Begins a step, and returns the reason if it does not apply. A call that waits for a message or a broker continues. */
+  async #perform(step: ExperimentStep): Promise<Message | undefined> {
+    const { result, begun } = this.#asOwn(() => performStep(this.#stage, step));
+    const failure = result.then(
+      () => undefined,
+      (error: unknown) => describeFailure(error).localizable.message,
+    );
+    const started = await Promise.race([begun ?? null, this.#whenStarted(step)]);
+    this.#adopt(step, started);
+    return started === null ? failure : undefined;
+  }
+
+  /** Resolves soon for a client's call, which a waiting message can keep open. The lab refuses one at once. */
+  #whenStarted({ call }: ExperimentStep): Begun {
+    const canWait = call in OFFERS || call === 'producers.killInTransaction';
+    return new Promise((resolve) => canWait && this.#lab.clock.schedule(POLL_MS, () => resolve([])));
+  }
+
+  #asOwn<Result>(call: () => Result): { readonly result: Result; readonly begun?: Begun } {
+    const own = {};
+    this.#own = own;
+    const result = call();
+    this.#own = undefined;
+    return { result, ...own };
+  }
+
+  /** Gives the letters of a step to the clients that it has started. */
+  #adopt({ started }: ExperimentStep, processIds: readonly string[] | null): void {
+    for (const [index, letter] of started.entries()) {
+      const client = this.#lab.processes.all().find(({ id }) => id === processIds?.[index]);
+      this.#clients.delete(letter);
+      if (client) this.#clients.set(letter, client);
+    }
+  }
+
+  /** Waits for the end of a step. Returns false if the lab is still busy after the player's patience. */
+  #settle(step: ExperimentStep): Promise<boolean> {
+    const lab = this.#lab;
+    const isReached = () =>
+      hasReached(this.#observed, this.#expected) &&
+      listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
+    const hasIsrs = () => isSameData(listOutOfSync(lab), step.outOfSync ?? []);
+    const isLikelyDifferent = this.#isChanged || this.#played.some(({ status }) => status !== 'same');
+    return this.#waitUntil(
+      (isQuiet) => {
+        if (this.#deliverUnnamed(step)) return false;
+        return isReached() && hasIsrs() && (isQuiet || step.isUnsettled === true);
+      },
+      // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
+      false,
+      () => hasIsrs() || (isLikelyDifferent && !step.outOfSync),
+    );
+  }
+
+  /**
+   * Waits for a condition, or until the lab has been settled for the grace period. Returns false if neither happens in time.
+   * @param isBefore True before the next step, whose wait cannot have taken longer than the step before it.
+   */
+  async #waitUntil(
+    isMet: (isQuiet: boolean) => boolean,
+    isBefore: boolean,
+    canGiveUp = () => true,
+  ): Promise<boolean> {
+    const { clock, recorder } = this.#lab;
+    const { steps } = this.plan.experiment;
+    const index = (this.#next?.number ?? 0) - (isBefore ? 2 : 1);
+    const tookMs = Math.max(0, (steps[index + 1]?.atMs ?? Infinity) - (steps[index]?.atMs ?? Infinity) || 0);
+    const isLikelyDifferent = this.#isChanged || this.#played.some(({ status }) => status !== 'same');
+    const graceMs = isLikelyDifferent ? GRACE_MS.changed : GRACE_MS.unchanged;
+    const patienceMs = this.#hasStalled
+      ? PATIENCE_MS.afterStall
+      : Math.min(tookMs + PATIENCE_MS.extra, PATIENCE_MS.max);
+    // Counting polls instead of reading the clock keeps a stalled machine or a sleeping laptop from using up the time.
+    let settledMs = 0;
+    for (let waitedMs = 0; this.#isActive && waitedMs < patienceMs; waitedMs += POLL_MS) {
+      settledMs = isSettled(this.#lab, recorder.tracker) ? settledMs + POLL_MS : 0;
+      if (isMet(settledMs > 2 * POLL_MS) || (settledMs > graceMs && canGiveUp())) return true;
+      await sleep(clock, POLL_MS);
+    }
+    return settledMs > 0;
+  }
+
+  /** Delivers a stepped message that the original did not have here and that no later step names. Returns true if there was one. */
+  #deliverUnnamed({ waiting }: ExperimentStep): boolean {
+    const later = this.plan.steps
+      .slice(this.#played.length + 1)
+      .flatMap(({ step: { input } }) => (input !== null && 'message' in input ? input.message : []));
+    const isNamed = ({ process, api, phase }: MessageRef) =>
+      [...waiting, ...later].some(
+        (each) => each.process === this.#toLetter(process) && each.api === api && each.phase === phase,
+      );
+    const { hold } =
+      listWaiting(this.#lab, this.#lab.recorder.tracker).find(
+        ({ hold: { fault }, message }) =>
+          fault.isStep && this.#toLetter(message.process) && !isNamed(message),
+      ) ?? {};
+    if (hold)
+      this.#asOwn(() =>
+        this.#stage.calls['faults.release']({ frame: hold.request.frame, outcome: 'released' }),
+      );
+    return hold !== undefined;
+  }
+}
