@@ -114,7 +114,7 @@ for (const { id } of RECIPES)
     await choose();
     const first = await follow();
     // That recipe offers the other transaction version in the place of Again.
-    await (id === 'lateEndTxn' ? choose() : ui.button('Again').click());
+    await (id === 'lateEndTxn' ? choose() : ui.button('Start over').click());
     expect(await follow()).toEqual(first);
 
     await recipe.choose('Deliver a late write');

@@ -15,7 +15,7 @@ export const faultsEn = {
   'stepping.timeOut': 'Let it time out',
   'stepping.timeOut.hint':
     'The producer stops waiting, as after request.timeout.ms. The message stays on its way.',
-  'keys.nextAction': 'perform the recipe’s step or deliver the next message in the sandbox',
+  'keys.nextAction': 'perform the next step or deliver the next message in the sandbox',
   'fault.title': 'Faults',
   'fault.more': 'More faults',
   'fault.preset.loseResponse': 'Lose next ACK',

@@ -17,7 +17,7 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'stepping.timeOut': '타임아웃시키기',
   'stepping.timeOut.hint':
     'request.timeout.ms가 지난 것처럼 프로듀서가 대기를 멈춥니다. 메시지는 전송 중인 채로 남습니다.',
-  'keys.nextAction': '샌드박스에서 실습의 다음 단계 실행 또는 다음 메시지 전달',
+  'keys.nextAction': '샌드박스에서 다음 단계 실행 또는 다음 메시지 전달',
   'fault.title': '장애',
   'fault.more': '다른 장애',
   'fault.preset.loseResponse': '다음 ACK 유실',

@@ -100,6 +100,7 @@
   <div class="buttons">
     {#if isRestored && lastRun}
       <Button onclick={() => void opener.showSavedRun(lastRun)}>{t('savedRun.replay')}</Button>
+      <Button onclick={() => void labWindow.openSavedRerun(lastRun)}>{t('rerunDialog.action')}</Button>
     {/if}
     {@render children()}
   </div>

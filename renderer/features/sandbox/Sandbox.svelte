@@ -9,8 +9,8 @@
   import BackToLesson from '../course/lesson/BackToLesson.svelte';
   import RejectedWriteList from '../processes/inspector/RejectedWriteList.svelte';
   import Headline from './Headline.svelte';
+  import NextBar from './next/NextBar.svelte';
   import ProducerDialog from './producer/ProducerDialog.svelte';
-  import RecipeBar from './recipes/RecipeBar.svelte';
   import { useRecipes } from './recipes/recipe-store.svelte.ts';
   import RecordsPanel from './records/RecordsPanel.svelte';
   import SandboxTabs from './SandboxTabs.svelte';
@@ -45,7 +45,7 @@
       >
     </Headline>
     {#if labWindow.presented === null}
-      <RecipeBar />
+      <NextBar />
     {/if}
   </div>
   <SandboxTabs>

@@ -22,6 +22,7 @@
   import RecipeList from './recipes/RecipeList.svelte';
   import { useRecipes } from './recipes/recipe-store.svelte.ts';
   import { RECIPES } from './recipes/recipes.ts';
+  import { useRerun } from './rerun/bar/rerun-store.svelte.ts';
   import { useSandbox } from './sandbox-store.svelte.ts';
   import MessageControls from './stepping/MessageControls.svelte';
   import PartitionControls from './topics/PartitionControls.svelte';
@@ -32,6 +33,7 @@
   const { labStore, session, cursor, ticker, selection } = labWindow;
   const sandbox = useSandbox();
   const recipes = useRecipes();
+  const rerun = useRerun();
   const lateWrite = RECIPES.find(({ id }) => id === 'lateWrite');
   const { t } = useText();
   const player = createLivePlayer(labWindow);
@@ -90,7 +92,7 @@
 
 {#snippet placeholder(name: SystemColumn)}
   <p class="faint" data-no-image>{t(`sandbox.empty.${name}`)}</p>
-  {#if name === 'broker' && !labWindow.isPresenting}
+  {#if name === 'broker' && !labWindow.isPresenting && !rerun.view}
     <RecipeList only="fencing" />
   {/if}
 {/snippet}
@@ -115,7 +117,7 @@
   {@const isOfRecipe = recipes.run?.process.settings.transactionalId === transactionalId}
   <!-- The recipe would release a waiting message, which may be the user's own late write. -->
   {@const isBusy = recipes.isRunning || Boolean(labStore.system.value?.protocol?.waiting.length)}
-  {#if lateWrite && !isOfRecipe && !isBusy && !session.lacks('control') && !cursor.isPast}
+  {#if lateWrite && !isOfRecipe && !isBusy && !rerun.view && !session.lacks('control') && !cursor.isPast}
     <button
       type="button"
       class="link"

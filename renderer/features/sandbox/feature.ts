@@ -7,6 +7,8 @@ import ContinueDialog from './copy/ContinueDialog.svelte';
 import { formatProgress } from './recipes/format-progress.ts';
 import RecipeDialogs from './recipes/RecipeDialogs.svelte';
 import { RecipeStore, setRecipes } from './recipes/recipe-store.svelte.ts';
+import RerunDialogs from './rerun/bar/RerunDialogs.svelte';
+import { RerunStore, setRerun } from './rerun/bar/rerun-store.svelte.ts';
 import { SandboxStore, setSandbox } from './sandbox-store.svelte.ts';
 
 /** The events that can add a moment. */
@@ -18,7 +20,8 @@ const STORY_EVENTS = [
 /** Registers the Sandbox area. */
 export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   const sandbox = setSandbox(new SandboxStore(labWindow));
-  const recipes = setRecipes(new RecipeStore(labWindow, sandbox));
+  const rerun = setRerun(new RerunStore(labWindow, sandbox));
+  const recipes = setRecipes(new RecipeStore(labWindow, sandbox, rerun));
   labWindow.snapshots.findFinishedRecipe = () => {
     const { run } = recipes;
     const progress = run && recipes.progress.value;
@@ -39,12 +42,13 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
       icon: FlaskConical,
       screen: { component: LabScreen },
     },
-    overlays: [ContinueDialog, RecipeDialogs],
+    overlays: [ContinueDialog, RecipeDialogs, RerunDialogs],
     views: [
       { view: sandbox.externalClients, invalidatedBy: ['client', 'frame', 'fault', 'topic', 'txn'] },
       { view: sandbox.headline, invalidatedBy: STORY_EVENTS },
       { view: recipes.moments, invalidatedBy: STORY_EVENTS },
       { view: recipes.progress, invalidatedBy: STORY_EVENTS },
+      { view: rerun.live, invalidatedBy: ['rerun'] },
     ],
     onEvents(batch) {
       recipes.closeIfDeleted(listDeletedTopics(batch));

@@ -182,9 +182,19 @@ export class SandboxStore {
 
   /** Selects a card, which then stays open. A lab process gives way only to an external program that appears later. */
   pinClient(client: { readonly id: string }): void {
-    this.#select(client.id);
-    this.#isPinned = true;
+    this.#pin(client.id);
     this.stepping.follow(client.id);
+  }
+
+  /** Opens the card of a step's client, with its topic. Step by step does not follow, because that would add a step to an experiment. */
+  showClient({ id }: { readonly id: string }): void {
+    this.#pin(id);
+    this.selectedTopicName = null;
+  }
+
+  #pin(id: string): void {
+    this.#select(id);
+    this.#isPinned = true;
     this.#idsWhenPinned = this.#labWindow.labStore.system.value?.clients.map(({ id }) => id) ?? [];
   }
 

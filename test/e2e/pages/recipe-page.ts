@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 /** A step can wait for a retry, an election or the start of three brokers. */
 const STEP_TIMEOUT_MS = 40_000;
 
-/** Page object for a recipe's bar, in the sandbox or in the presenter view above it, and in either language. */
+/** Page object for the bar of a recipe or an experiment, in the sandbox or in the presenter view above it, and in either language. */
 export class RecipePage {
   readonly bar: Locator;
   /** The button of the step. */
@@ -12,7 +12,9 @@ export class RecipePage {
 
   constructor(page: Page) {
     this.#page = page;
-    this.bar = page.getByRole('status', { name: /^(Recipe|추천 실습 안내)$/ }).locator('..');
+    this.bar = page
+      .getByRole('status', { name: /^(Recipe|Experiment|추천 실습 안내|실험 안내)$/ })
+      .locator('..');
     this.next = this.bar.locator('[name="recipeStep"]');
   }
 
@@ -53,6 +55,14 @@ export class RecipePage {
     }
     await this.expectStatus('reached');
     await onStop?.();
+  }
+
+  /** Presses Space after an experiment's last step, and waits for both results. */
+  async showResults(): Promise<void> {
+    await expect(this.next).toContainText(/Show both results|두 결과 보기/);
+    await expect(this.next).not.toHaveAttribute('aria-busy');
+    await this.#page.keyboard.press('Space');
+    await expect(this.#page.getByText(/^(The original run|원래 실행)$/)).toBeVisible();
   }
 
   async expectStatus(status: 'running' | 'reached' | 'missed'): Promise<void> {

@@ -19,7 +19,7 @@
   {name}
   {size}
   keyHint="→"
-  isBusy={isChosen && next.choice.action === undefined}
+  isBusy={isChosen && !next.hasAction}
   aria-busy={isChosen && next.isBusy}
   aria-disabled={!isChosen || next.isBusy}
   onclick={() => next.press()}

@@ -3,6 +3,7 @@ import type { FeatureFactory } from '../../../app/feature.ts';
 import { createStepKeys } from '../../../app/step-keys.ts';
 import { setHighlight } from '../../../ui/controls/highlight.ts';
 import { useRecipes } from '../recipes/recipe-store.svelte.ts';
+import { useRerun } from '../rerun/bar/rerun-store.svelte.ts';
 import { useSandbox } from '../sandbox-store.svelte.ts';
 import { NextStore, setNext } from './next-store.svelte.ts';
 
@@ -11,19 +12,21 @@ export const createNextActionFeature: FeatureFactory = (labWindow, { t }) => {
   const { cursor, slider } = labWindow;
   const { stepping } = useSandbox();
   const recipes = useRecipes();
+  const rerun = useRerun();
   const next = setNext(new NextStore(labWindow));
   const press = () => next.press();
-  const isGuided = () => labWindow.workspace === 'sandbox' && (stepping.isActive || recipes.run !== null);
+  const isGuided = () => labWindow.workspace === 'sandbox' && (stepping.isActive || next.hasBar);
   setHighlight(() => next.choice);
 
   return {
     commands() {
       const title = t('stepping.toggle', { isOn: String(stepping.state.isOn) });
       const toggle = { title, icon: StepForward, run: () => stepping.toggle() };
-      const label = t(recipes.isRunning ? 'recipe.next' : 'stepping.deliverNext');
+      const rerunLabel = rerun.view && (rerun.view.end ? 'rerun.showResult' : 'rerun.next');
+      const label = t(rerunLabel ?? (recipes.isRunning ? 'recipe.next' : 'stepping.deliverNext'));
       return [
         ...(stepping.isEnabled ? [toggle] : []),
-        ...(next.choice.action ? [{ title: label, hint: '→', icon: StepForward, run: press }] : []),
+        ...(next.hasAction ? [{ title: label, hint: '→', icon: StepForward, run: press }] : []),
       ];
     },
     shortcuts: [

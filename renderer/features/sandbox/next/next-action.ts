@@ -3,7 +3,12 @@ import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
 import type { Highlight } from '../../../ui/controls/highlight.ts';
 import type { RecipeProgress } from '../recipes/recipe-progress.ts';
-import { type ClientAction, getControlName, type SandboxAction } from './sandbox-action.ts';
+import {
+  type ClientAction,
+  type ControlAction,
+  getControlName,
+  type SandboxAction,
+} from './sandbox-action.ts';
 
 /** The present of the sandbox. */
 export interface Situation {
@@ -23,14 +28,15 @@ export interface NextAction extends Highlight {
   readonly action?: SandboxAction | undefined;
 }
 
+/** Returns the highlight of a dark button, with a ring around the control that does the same. */
+export function highlight(primary: string, action: ControlAction | undefined): Highlight {
+  const message = action && 'message' in action ? action.message : undefined;
+  return { primary, ring: action && getControlName(action), message };
+}
+
 /** Returns the recipe's step; otherwise the oldest waiting message; otherwise the selected card's suggestion. */
 export function chooseNextAction({ progress, waiting, isDown, hasClients, process }: Situation): NextAction {
-  const lead = (primary: string, action?: SandboxAction) => ({
-    primary,
-    action,
-    ring: action && getControlName(action),
-    message: action && 'message' in action ? action.message : undefined,
-  });
+  const lead = (primary: string, action?: SandboxAction) => ({ ...highlight(primary, action), action });
   if (progress?.status === 'running') return lead('recipeStep', progress.action);
   if (waiting[0]) return lead('deliverNext', { name: 'deliver', message: waiting[0] });
   if (isDown) return { primary: 'startBrokers' };

@@ -2,8 +2,9 @@ import { createContext } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { useRecipes } from '../recipes/recipe-store.svelte.ts';
+import { useRerun } from '../rerun/bar/rerun-store.svelte.ts';
 import { useSandbox } from '../sandbox-store.svelte.ts';
-import { chooseNextAction, type NextAction } from './next-action.ts';
+import { chooseNextAction, highlight, type NextAction } from './next-action.ts';
 import { performAction, type SandboxAction } from './sandbox-action.ts';
 
 /** A second press within this time is an accident: the user cannot have read the result of the first. */
@@ -13,6 +14,7 @@ const DOUBLE_PRESS_MS = 300;
 export class NextStore {
   readonly #sandbox = useSandbox();
   readonly #recipes = useRecipes();
+  readonly #rerun = useRerun();
   readonly #labWindow: LabWindow;
   /** The actions whose calls have not returned, by control. A stepped commit stays here while its messages are delivered. */
   readonly #running = new SvelteMap<string | undefined, SandboxAction['name']>();
@@ -28,6 +30,7 @@ export class NextStore {
     if (workspace !== 'sandbox' || cursor.isPast || this.#recipes.starting) return {};
     if (this.#sandbox.known === null || (this.#recipes.run && this.#recipes.progress.known === null))
       return {};
+    if (this.#rerun.view) return highlight('recipeStep', this.#rerun.equalAction);
     const { stepping, selectedId, process } = this.#sandbox;
     return chooseNextAction({
       progress: this.#recipes.progress.value,
@@ -38,19 +41,31 @@ export class NextStore {
     });
   });
 
-  /** Whether a press would be ignored, because the previous one is still taking effect. */
+  /** Whether the bar leads through a recipe or an experiment. */
+  get hasBar(): boolean {
+    return (this.#recipes.run ?? this.#recipes.starting ?? this.#rerun.view) !== null;
+  }
+
+  /** Whether the Next key has something to do. */
+  get hasAction(): boolean {
+    const { action, primary } = this.choice;
+    return action !== undefined || (primary !== undefined && this.#rerun.view !== null);
+  }
+
+  /** Whether the previous press is still taking effect. Only an experiment keeps another press for later. */
   get isBusy(): boolean {
     // Between this action's two calls, the ring is already on the second control.
     if ([...this.#running.values()].includes('rollAndClean')) return true;
-    return this.#wasJustPressed || this.#running.has(this.choice.ring);
+    return this.#wasJustPressed || this.#rerun.isBusy || this.#running.has(this.choice.ring);
   }
 
-  /** Performs the recipe's step or the delivery that is on screen, if any. */
+  /** Performs the step or the delivery that is on screen, if any. */
   async press(): Promise<void> {
     const { action, ring } = this.choice;
-    if (action === undefined || this.isBusy) return;
+    if (!this.hasAction || (action ? this.isBusy : this.#wasJustPressed)) return;
     this.#wasJustPressed = true;
     setTimeout(() => (this.#wasJustPressed = false), DOUBLE_PRESS_MS);
+    if (action === undefined) return this.#rerun.play();
     this.#running.set(ring, action.name);
     // The user may just have done the same with the ringed control.
     await this.#recipes.progress.reload();

@@ -1,4 +1,5 @@
 /** The actions that the sandbox can suggest, as data. Each has a control on screen and a call to the lab. */
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
@@ -28,9 +29,16 @@ export type SandboxAction =
   | { readonly name: 'clearFault' | 'releaseReplication'; readonly faultId: number }
   | { readonly name: 'startBrokers' | 'holdReplication' };
 
+/** An action that has a control on screen. The further ones are only ringed, as steps of an experiment. */
+export type ControlAction =
+  | SandboxAction
+  | { readonly name: 'rollSegment' | 'cleanLog'; readonly log: TopicPartition }
+  | { readonly name: 'lose'; readonly message: WaitingMessage };
+
 /** Returns the `name` of the control that performs an action. It is unique on the screen. */
-export function getControlName(action: SandboxAction): string {
+export function getControlName(action: ControlAction): string {
   const { name } = action;
+  if ('log' in action) return `${name}-${partitionName(action.log)}`;
   if ('message' in action) return `${name}-${action.message.frame}-${action.message.phase}`;
   if ('nodeId' in action) return `${name}-${action.nodeId}`;
   if (action.name === 'clearFault') return `${name}-${action.faultId}`;

@@ -6,18 +6,19 @@ import { LiveView, loadViews } from '../../../app/connection/live-view.svelte.ts
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import type { Bookmark } from '../../course/course-store.svelte.ts';
 import type { CallLab, SandboxAction } from '../next/sandbox-action.ts';
+import type { RerunStore } from '../rerun/bar/rerun-store.svelte.ts';
 import type { SandboxStore } from '../sandbox-store.svelte.ts';
 import type { RecipeProgress } from './recipe-progress.ts';
 import { closeRun, endRun, type RecipeRun, readProgress, releaseOthers, startRun } from './recipe-run.ts';
 import { RECIPES, type Recipe } from './recipes.ts';
 
-/** The sessionStorage key of the recipe to start, and of the lesson or the presenter view to return to, after the page reloads with three brokers. */
+/** The sessionStorage key of the recipe to start, and of the lesson to return to, after the page reloads with three brokers. */
 const PENDING_KEY = 'fencepost.pendingRecipe';
 /** The sessionStorage key of the latest run, which a reload closes. */
 const LATEST_KEY = 'fencepost.latestRecipe';
 
 interface Stored {
-  [PENDING_KEY]: { readonly id: string; readonly lesson: Bookmark; readonly isPresenting: boolean };
+  [PENDING_KEY]: { readonly id: string; readonly lesson: Bookmark };
   [LATEST_KEY]: { readonly run: RecipeRun; readonly isOpen: boolean };
 }
 
@@ -47,11 +48,13 @@ export class RecipeStore {
   #earlierProgramIds: readonly string[] = [];
   readonly #labWindow: LabWindow;
   readonly #sandbox: SandboxStore;
+  readonly #rerun: RerunStore;
   readonly #call: CallLab = (name, input) => this.#labWindow.session.call(name, input);
 
-  constructor(labWindow: LabWindow, sandbox: SandboxStore) {
+  constructor(labWindow: LabWindow, sandbox: SandboxStore, rerun: RerunStore) {
     this.#labWindow = labWindow;
     this.#sandbox = sandbox;
+    this.#rerun = rerun;
     let followedId: string | undefined;
     // Follow the steps from one client to another, but keep the user's selection otherwise.
     $effect(() => {
@@ -92,7 +95,7 @@ export class RecipeStore {
    */
   get condition(): SandboxStore['condition'] {
     const { condition } = this.#sandbox;
-    if (this.#labWindow.isPresenting && (this.run ?? this.starting)) return null;
+    if (this.#labWindow.isPresenting && (this.run ?? this.starting ?? this.#rerun.view)) return null;
     return this.isRunning && this.run?.recipe.subject === 'fencing' && condition?.name === 'blocked'
       ? null
       : condition;
@@ -129,22 +132,20 @@ export class RecipeStore {
   async start(recipe: Recipe): Promise<void> {
     if (this.starting !== null) return;
     if (recipe.tab !== 'replicas' || this.#labWindow.session.brokerCount > 1) {
+      if (this.#rerun.view && !(await this.#rerun.stop())) return;
       this.starting = recipe;
       await this.#labWindow.attempt(() => this.#startClients(recipe));
       this.starting = null;
-    } else if (await this.#isLabInUse()) this.unconfirmed = recipe;
+    } else if (this.#rerun.view || (await this.#isLabInUse())) this.unconfirmed = recipe;
     else await this.restartWith(recipe);
   }
 
   /** Restarts the lab with three brokers, which reloads the page, and then starts a recipe. Returns false on failure. */
   async restartWith(recipe: Recipe): Promise<boolean> {
     this.starting = recipe;
-    const { course, isPresenting } = this.#labWindow;
+    const { course } = this.#labWindow;
     const isRestarting = await this.#labWindow.attempt(() => {
-      sessionStorage.setItem(
-        PENDING_KEY,
-        JSON.stringify({ id: recipe.id, lesson: course.bookmark, isPresenting }),
-      );
+      sessionStorage.setItem(PENDING_KEY, JSON.stringify({ id: recipe.id, lesson: course.bookmark }));
       return this.#labWindow.snapshots.restartLab((options) =>
         this.#call('lab.setBrokerCount', { brokerCount: 3, ...options }),
       );
@@ -164,10 +165,9 @@ export class RecipeStore {
       this.#remember(run, false);
       if (isOpen) void this.#labWindow.attempt(() => closeRun(this.#call, run));
     }
-    const { id, lesson, isPresenting } = takeStored(PENDING_KEY);
+    const { id, lesson } = takeStored(PENDING_KEY);
     const recipe = RECIPES.find((each) => each.id === id);
     if (recipe !== undefined && this.#labWindow.session.brokerCount > 1) void this.start(recipe);
-    if (isPresenting) this.#labWindow.isPresenting = true;
     if (lesson) void this.#labWindow.course.restore(lesson);
   }
 
@@ -175,8 +175,8 @@ export class RecipeStore {
   showClient(): void {
     const client = this.#actor ?? this.run?.process;
     if (client === undefined) return;
-    this.#sandbox.pinClient(client);
-    this.#sandbox.selectedTopicName = null;
+    this.#sandbox.showClient(client);
+    this.#sandbox.stepping.follow(client.id);
   }
 
   /** Closes the bar, and turns off what the recipe turned on. Its topics stay, and so do its clients until the next recipe starts. */

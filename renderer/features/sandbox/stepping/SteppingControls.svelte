@@ -6,6 +6,7 @@
   import { useHighlight } from '../../../ui/controls/highlight.ts';
   import Switch from '../../../ui/controls/Switch.svelte';
   import NextButton from '../next/NextButton.svelte';
+  import { useNext } from '../next/next-store.svelte.ts';
   import { useRecipes } from '../recipes/recipe-store.svelte.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
 
@@ -15,6 +16,7 @@
   const id = $props.id();
   const getHighlight = useHighlight();
   const recipes = useRecipes();
+  const next = useNext();
   const { isOn, target } = $derived(stepping.state);
   const count = $derived(stepping.waiting.length);
 </script>
@@ -28,7 +30,7 @@
     <Switch {id} {isOn} onToggle={() => stepping.toggle()} />{t('stepping.name')}
   </label>
   {#if stepping.isActive}
-    {#if recipes.run === null || (count > 0 && !recipes.isRunning)}
+    {#if !next.hasBar || (count > 0 && recipes.run && !recipes.isRunning)}
       <NextButton size="small" name="deliverNext">{t('stepping.deliverNext')}</NextButton>
     {/if}
     <span>{t('stepping.count', { count })}</span>

@@ -3,20 +3,22 @@
 
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import type { Feature } from '../../../app/feature.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
+  import NextBar from '../../sandbox/next/NextBar.svelte';
   import { useNext } from '../../sandbox/next/next-store.svelte.ts';
-  import RecipeBar from '../../sandbox/recipes/RecipeBar.svelte';
-  import RecipeFigure from '../../sandbox/recipes/RecipeFigure.svelte';
   import { useRecipes } from '../../sandbox/recipes/recipe-store.svelte.ts';
+  import { useRerun } from '../../sandbox/rerun/bar/rerun-store.svelte.ts';
   import { useSandbox } from '../../sandbox/sandbox-store.svelte.ts';
   import SteppingControls from '../../sandbox/stepping/SteppingControls.svelte';
   import { formatCaption } from '../format-caption.ts';
   import { useReplay } from '../replay/replay-store.svelte.ts';
   import StepNotes from '../replay/StepNotes.svelte';
+  import LiveFigure from './LiveFigure.svelte';
   import SandboxSlide from './SandboxSlide.svelte';
   import Stage from './Stage.svelte';
   import { formatDemoSlide } from './slides.ts';
@@ -25,6 +27,7 @@
   const labWindow = useLabWindow();
   const sandbox = useSandbox();
   const recipes = useRecipes();
+  const rerun = useRerun();
   const next = useNext();
   const store = useReplay();
   const text = useText();
@@ -34,16 +37,20 @@
   const shown = $derived(store.shown.value);
   const isSandbox = $derived(labWindow.presented === 'sandbox');
   const isPresent = $derived(isSandbox && !labWindow.cursor.isPast);
-  const hasRecipe = $derived(isSandbox && (recipes.run ?? recipes.starting) !== null);
-  /** A figure without controls is enlarged further, and a recipe needs none. */
-  let showsControls = $derived(!hasRecipe);
-  const isLive = $derived(isPresent && (showsControls || hasRecipe));
+  const hasBar = $derived(isSandbox && next.hasBar);
+  /** The story's last step has both results of an experiment. */
+  const isResult = $derived(isPresent && rerun.isResultShown && shown?.step.figure.results !== undefined);
+  /** A figure without controls is enlarged further, and a recipe or an experiment needs none. */
+  let showsControls = $derived(!hasBar);
+  const isLive = $derived(isPresent && !isResult && (showsControls || hasBar));
   const { headline, body } = $derived.by(() => {
     // The live picture follows the live headline, which routine traffic does not displace.
     const { moment, isRestored } = sandbox.headline.value;
     if (isPresent && isRestored) return { headline: t(sandbox.restoredTitle), body: '' };
     if (isLive && moment)
       return formatCaption({ kind: 'moment', ...moment, condition: recipes.condition }, text);
+    if (isLive && rerun.view)
+      return { headline: rerun.view.title || t('rerun.untitled'), body: t('rerun.opening') };
     if (shown) return formatDemoSlide(shown.step.narration, text);
     if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
     return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };
@@ -53,6 +60,13 @@
     story?.description,
     shown && formatCaption(shown.step.narration, text).body,
   ]);
+
+  function listTopics(process: ProcessView | undefined): readonly string[] {
+    const topics = process
+      ? [process.settings.consumer?.topic, ...process.outputTopics]
+      : [sandbox.topic?.name];
+    return [...new Set(topics.flatMap((topic) => topic ?? []))];
+  }
 
   $effect(() => {
     recipes.isAloneOnSlide = !showsControls;
@@ -64,12 +78,18 @@
   {#if showsControls}
     <SandboxSlide />
   {:else if recipes.run}
-    <RecipeFigure run={recipes.run} />
+    {@const { topics, diagram } = recipes.run.recorded}
+    <LiveFigure process={recipes.run.process} {topics} {diagram} />
+  {:else if rerun.view}
+    <!-- The next step's client is already selected, but the picture must show what the headline reports. -->
+    {@const process =
+      labWindow.labStore.findProcess(sandbox.headline.value.moment?.processId ?? '') ?? sandbox.process}
+    <LiveFigure {process} topics={listTopics(process)} />
   {/if}
 {/snippet}
 
-{#snippet recipeBar()}
-  <RecipeBar isOnSlide />
+{#snippet nextBar()}
+  <NextBar isOnSlide />
 {/snippet}
 
 <Stage
@@ -79,27 +99,30 @@
   scene={shown?.scene}
   highlightAfterSeq={shown?.previousSeq ?? null}
   figure={isLive ? liveSandbox : undefined}
-  bar={hasRecipe ? recipeBar : undefined}
+  bar={hasBar && !isResult ? nextBar : undefined}
 >
   <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.showPrevious()}
     >{t('presenter.back')}</Button
   >
-  {#if steps.length > 0 && !(isPresent && hasRecipe)}
+  {#if steps.length > 0 && !(isPresent && hasBar)}
     <span>{t('stepper.step', { step: index + 1, count: steps.length })}</span>
   {/if}
   <Button
     icon={ChevronRight}
     data-primary
-    aria-disabled={isPresent ? next.choice.action === undefined : index >= steps.length - 1}
+    aria-disabled={isPresent ? isResult || !next.hasAction : index >= steps.length - 1}
     onclick={() => (isPresent ? next.press() : store.show(index + 1))}
   >
     {t('presenter.next')}
   </Button>
-  {#if isSandbox}
+  {#if isResult}
+    <Button onclick={() => labWindow.openExport()}>{t('recipe.export')}</Button>
+    <Button onclick={() => labWindow.openRerun()}>{t('rerunDialog.action')}</Button>
+  {:else if isSandbox}
     <Button kind="quiet" isPressed={showsControls} onclick={() => (showsControls = !showsControls)}
       >{t('presenter.controls')}</Button
     >
-    {#if showsControls || !hasRecipe}
+    {#if showsControls || !hasBar}
       <SteppingControls />
     {/if}
     <Button kind="quiet" disabled={!isPresent} onclick={() => (recipes.isListOpen = true)}

@@ -1,22 +1,28 @@
 <script lang="ts">
-  /** The present of a recipe as the figure of a slide: only its own clients and topics, without controls. */
+  /** The present of a recipe or an experiment as the figure of a slide: only a client and its topics, without controls. */
   import { untrack } from 'svelte';
+  import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import KnownContent from '../../../ui/KnownContent.svelte';
-  import SceneFigure from '../../story/figure/SceneFigure.svelte';
-  import { useDiagrams } from '../diagrams/diagrams-store.svelte.ts';
-  import { createClientScope, useSandbox } from '../sandbox-store.svelte.ts';
-  import type { RecipeRun } from './recipe-run.ts';
+  import { useDiagrams } from '../../sandbox/diagrams/diagrams-store.svelte.ts';
+  import { createClientScope, useSandbox } from '../../sandbox/sandbox-store.svelte.ts';
+  import SceneFigure from '../figure/SceneFigure.svelte';
 
-  const { run }: { readonly run: RecipeRun } = $props();
+  interface Props extends Pick<RecordedRun, 'topics' | 'diagram'> {
+    readonly process: ProcessView | undefined;
+  }
+
+  const { process, topics, diagram }: Props = $props();
   const labWindow = useLabWindow();
   const { session, selection } = labWindow;
   const { headline } = useSandbox();
   const scene = useDiagrams().watch(
     () => ({
-      ...createClientScope(run.process),
-      topics: run.recorded.topics,
-      diagram: run.recorded.diagram,
+      clientIds: [],
+      ...(process && createClientScope(process)),
+      topics,
+      diagram,
       namedProcess: headline.value.moment?.processId ?? '',
     }),
     ({ at, diagram = 'system', namedProcess, ...panel }) =>

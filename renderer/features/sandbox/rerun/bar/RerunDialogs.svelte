@@ -1,0 +1,26 @@
+<script lang="ts">
+  /** The dialogs of an experiment that the lab plays: the confirmation before it is stopped, and both results. */
+  import { useLabWindow } from '../../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../../i18n/use-text.svelte.ts';
+  import Button from '../../../../ui/controls/Button.svelte';
+  import Dialog from '../../../../ui/overlays/Dialog.svelte';
+  import ResultDialog from './ResultDialog.svelte';
+  import { useRerun } from './rerun-store.svelte.ts';
+
+  const labWindow = useLabWindow();
+  const rerun = useRerun();
+  const { t } = useText();
+</script>
+
+{#if rerun.answerStop}
+  {@const answer = rerun.answerStop}
+  <Dialog isOpen title={t('rerun.stop.title')} onClose={() => answer(false)}>
+    <p>{t('rerun.stop.body', { number: rerun.view?.next?.number ?? 0 })}</p>
+    {#snippet actions()}
+      <Button onclick={() => answer(false)}>{t('rerun.stop.cancel')}</Button>
+      <Button kind="primary" onclick={() => answer(true)}>{t('rerun.stop')}</Button>
+    {/snippet}
+  </Dialog>
+{:else if rerun.isResultShown && labWindow.presented === null}
+  <ResultDialog />
+{/if}
