@@ -67,7 +67,7 @@ const en = {
   continue: 'Continue',
   cancel: 'Cancel',
   discardAndQuit: 'Discard and Quit',
-  unsavedCopy: 'Some logs in this copy of a log snapshot are too large to save',
+  unsavedCopy: 'Some logs in this temporary lab are too large to save',
   unsavedCopyDetail:
     'If you quit Fencepost, the largest logs in the sandbox are deleted and the other logs are saved. To keep all logs, press Cancel and then Export.',
   unsavedSearch: 'The results of your fault search are not saved',
@@ -127,7 +127,7 @@ const ko: DesktopLabels = {
   saveTitle: '다른 이름으로 저장',
   cancel: '취소',
   discardAndQuit: '버리고 종료',
-  unsavedCopy: '복사본의 일부 로그가 너무 커서 저장할 수 없습니다',
+  unsavedCopy: '임시 실습 환경의 일부 로그가 너무 커서 저장할 수 없습니다',
   unsavedCopyDetail:
     'Fencepost를 종료하면 용량이 큰 로그는 삭제되고 나머지만 저장됩니다. 모두 보관하려면 취소한 뒤 내보내기를 누르세요.',
   unsavedSearch: '장애 탐색 결과를 저장하지 않았습니다',

@@ -140,7 +140,7 @@ export const labMessage = defineMessages({
   'lab.copy.corrupt': 'The snapshot’s logs or topic settings are corrupt or incomplete.',
   'lab.copy.tooLarge': 'The snapshot has more than {max} partitions.',
   'lab.copy.failed': 'A broker could not start on the copy, and the lab is unchanged. {reason}',
-  'lab.copy.oneBroker': 'A copy of a log snapshot runs on one broker.',
+  'lab.copy.oneBroker': 'The number of brokers cannot be changed in a temporary lab.',
   'hint.inspectInstead': 'You can still read it in Inspect.',
   'hint.exportWithLogs': 'Export it again with its logs.',
   'hint.exportFewer': 'Export it again with fewer topics.',
@@ -191,6 +191,6 @@ export const labMessage = defineMessages({
   'hint.demoNotSaved':
     'The demo was not saved. To keep it, export it now. If you try again and saving still fails, the demo is discarded.',
   'hint.exportCopy':
-    'If you leave this temporary copy of the log snapshot, the logs that are too large are deleted and the rest of your work is saved. To keep these logs too, press Cancel and export the copy.',
+    'If you leave this temporary lab, the logs that are too large are deleted and the rest of your work is saved. To keep these logs too, press Cancel and then Export.',
   'hint.otherLocation': 'Choose another location.',
 });

@@ -13,6 +13,7 @@ import { createCompareFeature } from './sandbox/compare/feature.ts';
 import { createDiagramsFeature } from './sandbox/diagrams/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
 import { createNextActionFeature } from './sandbox/next/feature.ts';
+import { createRerunDialogFeature } from './sandbox/rerun/dialog/feature.ts';
 import { createSettingsFeature } from './settings/feature.ts';
 import { createSnapshotsFeature } from './snapshots/feature.ts';
 import { createSourcesFeature } from './sources/feature.ts';
@@ -32,6 +33,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createSandboxFeature,
   createNextActionFeature,
   createCompareFeature,
+  createRerunDialogFeature,
   createReplayFeature,
   createDiagramsFeature,
   createSourcesFeature,

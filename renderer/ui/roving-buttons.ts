@@ -13,14 +13,18 @@ export function attachRovingRow(row: HTMLElement): () => void {
 /**
  * A Svelte attachment that gives a list of buttons a roving tabindex. Tab focuses the `aria-current` button, or the
  * first; arrow keys, Page Up, Page Down, Home and End move the focus. The current button is scrolled into view. If the
- * focused button is removed, its successor gets the focus.
+ * focused button is removed, its successor gets the focus. `selector` can name other controls than buttons.
  */
-export function attachRovingTabindex(list: HTMLElement, aliases: KeyAliases = {}): () => void {
+export function attachRovingTabindex(
+  list: HTMLElement,
+  aliases: KeyAliases = {},
+  selector = 'button',
+): () => void {
   let focused: HTMLElement | undefined;
   let focusedIndex = 0;
   let current: HTMLElement | undefined;
 
-  const listButtons = () => [...list.querySelectorAll<HTMLElement>('button')];
+  const listButtons = () => [...list.querySelectorAll<HTMLElement>(selector)];
   const findCurrent = (all: readonly HTMLElement[]) => all.find((button) => button.ariaCurrent === 'true');
 
   function updateTabStops(all: readonly HTMLElement[]): void {

@@ -49,10 +49,10 @@ test('leaving or closing a copy needs confirmation if its changed logs cannot be
   await labPage.button('Return to my lab').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Return' }).click();
   const dialog = page.getByRole('dialog', { name: 'This run could not be saved' });
-  await expect(dialog).toContainText(/\(load\) are too large.*export the copy/s);
+  await expect(dialog).toContainText(/\(load\) are too large.*Cancel and then Export/s);
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 
-  const question = 'Some logs in this copy of a log snapshot are too large to save';
+  const question = 'Some logs in this temporary lab are too large to save';
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
   await window.answerMessageBox(question, 'Cancel');
   await app.evaluate((electron) => electron.app.quit());

@@ -353,6 +353,8 @@ export type SavedRunView = {
   readonly hasText: boolean;
   /** True if the file cannot be read, in which case its name and topics are empty. */
   readonly isCorrupt: boolean;
+  /** True if it continued a log snapshot or ran an experiment again. It can then have the title of its original. */
+  readonly isFromTemporaryLab?: boolean;
 };
 
 /** The file to which a fault search's results or an oversized copy were written, because Fencepost was ended from outside. */

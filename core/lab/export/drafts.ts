@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { DRAFT } from '#core/lab-api/story-schema.ts';
+import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import type { SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
 import {
   type Draft,
@@ -127,10 +128,14 @@ export function saveDraft(lab: LabContext, draft: Draft): void {
 }
 
 /**
- * Gives a new copy of a log snapshot the text that its sender wrote. The drafts count as exported, because the snapshot has that text.
+ * Gives a new copy of a log snapshot the text that its sender wrote, and a run that is played again the title and the description of its
+ * original. The drafts count as exported, because the original has that text.
  * @throws The disk's error.
  */
-export function inheritNotes(lab: LabContext, notes: readonly Note[]): void {
+export function inheritNotes(
+  lab: LabContext & { readonly copy: { readonly view: SnapshotCopyView } | undefined },
+  notes: readonly Note[],
+): void {
   const save = (key: string, text: Partial<StoryText>) =>
     saveDraft(lab, { key, title: '', description: '', notes: [], ...text, editedAtMs: 0, isExported: true });
   for (const { topic, key } of listNoteTopics(lab)) {
@@ -138,8 +143,12 @@ export function inheritNotes(lab: LabContext, notes: readonly Note[]): void {
     const own = notes.filter((note) => 'topic' in note && note.topic === topic && note.endSeq === undefined);
     if (own.length > 0) save(key, { notes: own });
   }
-  const description = joinStepNotes(notes).slice(0, STORY_LIMITS.text);
-  if (description !== '') save(getVisitKey(lab), { description });
+  const view = lab.copy?.view;
+  const text = view?.isRerun
+    ? { title: view.title, description: view.description }
+    : { title: '', description: joinStepNotes(notes) };
+  if (text.title || text.description)
+    save(getVisitKey(lab), { ...text, description: text.description.slice(0, STORY_LIMITS.text) });
 }
 
 /** Returns the notes on a snapshot's steps as paragraphs. A copy has none of those steps, so it shows these notes as a description. */

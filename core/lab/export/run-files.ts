@@ -118,7 +118,7 @@ export class RunFiles {
     const drafts = listDrafts(state);
     const task = new Task({ clock: platform.clock, signal });
     const runs: SavedRunView[] = [];
-    for (const { key, path, sizeBytes, modifiedMs } of this.listFiles()) {
+    for (const { key, kind, path, sizeBytes, modifiedMs } of this.listFiles()) {
       const known = cached[key];
       // A file that could not be read is tried again, because a virus scanner may only have locked it. Version 0.7.0 omits the titles.
       const summary =
@@ -126,7 +126,7 @@ export class RunFiles {
           ? known
           : await this.#read(path, modifiedMs, task);
       summaries[key] = summary;
-      const run = { ...summary, path, sizeBytes };
+      const run = { ...summary, path, sizeBytes, ...(kind === 'copy' && { isFromTemporaryLab: true }) };
       if (summary.isCorrupt && known === undefined) this.#onCorrupt(run);
       const draft = drafts.find((each) => each.key === toArchiveDraftKey(summary.savedAtMs, sizeBytes));
       runs.push(

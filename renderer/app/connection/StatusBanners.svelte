@@ -79,7 +79,8 @@
     onClose={() => (dismissedKeptTopic = topic)}
   />
 {/if}
-{#if session.lab?.snapshotCopy}
+<!-- A talk that is given again would have the banner on every slide. -->
+{#if session.lab?.snapshotCopy && !(session.lab.snapshotCopy.isRerun && labWindow.presented)}
   <CopyBanner copy={session.lab.snapshotCopy} />
 {/if}
 {#if session.lab?.storageFailure}

@@ -4,6 +4,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import ClientStack from '../../drawings/system/ClientStack.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
   import Select from '../../ui/controls/Select.svelte';
   import Tabs from '../../ui/controls/Tabs.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -80,6 +81,11 @@
       <ImageMenu name="system" getTarget={() => panel} />
     {:else}
       <BrokerControls />
+    {/if}
+    {#if !session.isRemote}
+      <Button size="small" title={t('rerunDialog.hint')} onclick={() => labWindow.openRerun()}>
+        {t('rerunDialog.action')}
+      </Button>
     {/if}
     <StartAfresh />
   </div>

@@ -197,7 +197,7 @@ export const snapshotsEn = {
   'runName.stored': 'The broker stored records from {client}',
   'unsavedRun.title': 'This run could not be saved',
   'unsavedRun.warning':
-    'If you restart the lab now, you lose the recorded steps of this run and of the demo. If you are working on a copy of a log snapshot, you also lose your changes to that copy. To keep your work, press Cancel, fix the problem shown here and try again.',
+    'If you restart the lab now, you lose the recorded steps of this run and of the demo. If you are working in a temporary lab, you also lose its topics. To keep your work, press Cancel, fix the problem shown here and try again.',
   'unsavedRun.confirm': 'Restart without saving',
 
   'notes.title': 'Note',

@@ -49,7 +49,9 @@ export function describeSavedRun(run: SavedRunView, t: Translate) {
     title: isCorrupt ? path.slice(path.lastIndexOf('/') + 1) : formatRunName(name, t) || t('runName.sandbox'),
     time,
     size,
-    hint: [time, size, formatNames(topics, t)].filter(Boolean).join(' · '),
+    hint: [time, run.isFromTemporaryLab && t('savedRun.temporary'), size, formatNames(topics, t)]
+      .filter(Boolean)
+      .join(' · '),
     warning: isCorrupt ? t('savedRun.corrupt') : omission,
   };
 }

@@ -189,7 +189,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'runName.stored': '브로커가 {client}의 레코드를 저장했습니다',
   'unsavedRun.title': '이번 실행을 저장하지 못했습니다',
   'unsavedRun.warning':
-    '실습 환경을 재시작하면 이번 실행과 데모의 단계 기록이 사라집니다. 로그 스냅샷의 복사본에서 작업 중이라면 바꾼 내용도 사라집니다. 작업 내용을 보관하려면 취소하고 원인을 해결한 뒤 다시 시도하세요.',
+    '실습 환경을 재시작하면 이번 실행과 데모의 단계 기록이 사라집니다. 임시 실습 환경에서 작업 중이라면 그 토픽도 사라집니다. 작업 내용을 보관하려면 취소하고 원인을 해결한 뒤 다시 시도하세요.',
   'unsavedRun.confirm': '저장하지 않고 재시작',
 
   'notes.title': '메모',

@@ -63,6 +63,15 @@
     {/if}
     {#if source.view?.archive}
       <li>
+        <button
+          type="button"
+          title={text.t('rerunDialog.hint')}
+          onclick={() => labWindow.openRerun(source.openedId)}
+        >
+          {text.t('rerunDialog.action')}
+        </button>
+      </li>
+      <li>
         <button type="button" onclick={() => (panels.isContinueOpen = true)}>{text.t('copy.action')}</button>
       </li>
     {/if}

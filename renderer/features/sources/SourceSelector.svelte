@@ -76,12 +76,19 @@
         {/snippet}
       </DropdownMenu.Item>
     {:else if saved}
+      {#if saved.rerun}
+        <DropdownMenu.Item onSelect={saved.rerun} aria-label={t('rerunDialog.title', { title })}>
+          {#snippet child({ props })}
+            <div {...props} class="item action">{t('rerunDialog.action')}</div>
+          {/snippet}
+        </DropdownMenu.Item>
+      {/if}
       <DropdownMenu.Item
         onSelect={() => (toDelete = saved)}
         aria-label={t('savedRun.delete.label', { title })}
       >
         {#snippet child({ props })}
-          <div {...props} class="item delete">{t('savedRun.delete')}</div>
+          <div {...props} class="item action">{t('savedRun.delete')}</div>
         {/snippet}
       </DropdownMenu.Item>
     {/if}
@@ -203,7 +210,7 @@
   }
   .menu {
     z-index: var(--z-popover);
-    width: min(500px, 100vw - 16px);
+    width: min(560px, 100vw - 16px);
     max-height: var(--bits-dropdown-menu-content-available-height);
     overflow-y: auto;
     padding: 4px;
@@ -254,7 +261,7 @@
     font-weight: var(--fw-medium);
     overflow-wrap: anywhere;
   }
-  .delete {
+  .action {
     color: var(--text-2);
     font-size: var(--fs-dense);
   }

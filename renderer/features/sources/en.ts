@@ -32,6 +32,7 @@ export const sourcesEn = {
   'source.snapshot.hint': 'A .fence file, read-only',
   'source.openSample': 'Open the sample logs',
   'source.sample.hint': 'From Apache Kafka; orders-2 has a blocked LSO',
+  'savedRun.temporary': 'temporary lab',
   'savedRun.replay': 'Replay that run',
   'savedRun.list': 'Saved runs',
   'savedRun.open': 'Saved run: {title}',
@@ -50,8 +51,7 @@ export const sourcesEn = {
     'The last steps of the previous run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving them. Any steps that it had saved by then are in the Source menu. Clients that were added while the disk was full may be missing.',
   'savedRun.kept': 'Fencepost kept your unsaved work when it was stopped.',
   'savedRun.notice.keptSearch': 'The results of your last fault search are in {path}.',
-  'savedRun.notice.keptCopy':
-    'The copy of the log snapshot that you worked on is in {path}, with all its logs.',
+  'savedRun.notice.keptCopy': 'Your work in the temporary lab is in {path}, with all its logs.',
   'savedRun.notice.corrupt':
     'The saved run {title} ({time}) is corrupt or unreadable, and cannot be replayed.',
   'savedRun.notice.removed': 'The saved run “{title}” ({time}, {size}) was deleted to make room.',

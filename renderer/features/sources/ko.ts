@@ -33,6 +33,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.snapshot.hint': '.fence 파일, 읽기 전용',
   'source.openSample': '예제 로그 열기',
   'source.sample.hint': '실제 Kafka 로그, orders-2의 LSO가 멈춘 상태',
+  'savedRun.temporary': '임시 실습 환경',
   'savedRun.replay': '이전 실행 다시 보기',
   'savedRun.list': '저장된 실행',
   'savedRun.open': '저장된 실행: {title}',
@@ -51,7 +52,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
     'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 지난 실행의 마지막 단계들은 다시 볼 수 없습니다. 그때까지 저장한 단계가 있다면 소스 메뉴에서 열 수 있습니다. 디스크가 가득 찬 동안 추가한 클라이언트는 빠져 있을 수 있습니다.',
   'savedRun.kept': '저장하지 않은 작업을 종료할 때 파일로 보관했습니다.',
   'savedRun.notice.keptSearch': '마지막 장애 탐색 결과는 {path} 파일에 있습니다.',
-  'savedRun.notice.keptCopy': '작업하던 로그 스냅샷 복사본은 모든 로그와 함께 {path} 파일에 있습니다.',
+  'savedRun.notice.keptCopy': '임시 실습 환경에서 작업한 내용은 모든 로그와 함께 {path} 파일에 있습니다.',
   'savedRun.notice.corrupt':
     '저장된 실행 {title}({time}) 파일이 손상되었거나 읽을 수 없어 다시 볼 수 없습니다.',
   'savedRun.notice.removed': '공간을 확보하려고 저장된 실행을 삭제했습니다: “{title}”({time}, {size}).',

@@ -75,12 +75,16 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
 }
 
 /** Returns the saved runs of the demo and the sandbox, latest first. */
-export function listSavedRuns({ opener }: LabWindow, t: Translator['t']) {
+export function listSavedRuns(labWindow: LabWindow, t: Translator['t']) {
+  const { opener } = labWindow;
   return (opener.savedRuns.value?.runs ?? []).map((saved) => ({
     ...describeSavedRun(saved, t),
     id: saved.path,
     icon: History,
     run: () => void opener.showSavedRun(saved),
+    // A run of the demo, which has an ending, has no experiment.
+    rerun:
+      saved.isCorrupt || saved.name.ending !== null ? undefined : () => void labWindow.openSavedRerun(saved),
   }));
 }
 

@@ -140,7 +140,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.copy.corrupt': '스냅샷의 로그나 토픽 설정이 손상되었거나 일부가 빠져 있습니다.',
   'lab.copy.tooLarge': '스냅샷의 파티션이 {max}개를 넘습니다.',
   'lab.copy.failed': '복사본으로 브로커를 시작하지 못했습니다. 실습 환경은 바뀌지 않았습니다. {reason}',
-  'lab.copy.oneBroker': '로그 스냅샷의 복사본은 브로커 1대로만 실행됩니다.',
+  'lab.copy.oneBroker': '임시 실습 환경에서는 브로커 수를 바꿀 수 없습니다.',
   'hint.inspectInstead': '내용은 읽기 전용으로 계속 살펴볼 수 있습니다.',
   'hint.exportWithLogs': '로그를 포함해서 다시 내보내세요.',
   'hint.exportFewer': '토픽 수를 줄여 다시 내보내세요.',
@@ -189,6 +189,6 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.demoNotSaved':
     '데모를 저장하지 못했습니다. 보관하려면 지금 내보내세요. 다시 시도했을 때도 저장에 실패하면 데모는 삭제됩니다.',
   'hint.exportCopy':
-    '로그 스냅샷의 임시 복사본에서 나가면 용량이 너무 큰 로그는 삭제되고 나머지만 저장됩니다. 그 로그도 보관하려면 취소한 뒤 복사본을 내보내세요.',
+    '임시 실습 환경에서 나가면 용량이 너무 큰 로그는 삭제되고 나머지만 저장됩니다. 그 로그도 보관하려면 취소한 뒤 내보내기를 누르세요.',
   'hint.otherLocation': '다른 위치를 선택하세요.',
 };

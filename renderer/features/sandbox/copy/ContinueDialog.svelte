@@ -11,7 +11,8 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
 
-  const { panels, session, source, snapshots } = useLabWindow();
+  const labWindow = useLabWindow();
+  const { panels, session, source, snapshots } = labWindow;
   const text = useText();
   const { t } = text;
   const getInput = () => ({ source: source.openedId ?? '' });
@@ -36,6 +37,11 @@
       .map(([name, { length }]) => (length > 1 ? t('copy.instances', { name, count: length }) : name))
       .join(', ');
 
+  function runAgain(): void {
+    panels.isContinueOpen = false;
+    labWindow.openRerun(source.openedId);
+  }
+
   /** On success the lab notifies every window, and each reloads. */
   const start = () =>
     job.run((control) =>
@@ -56,6 +62,10 @@
     {@const { topics, clients, omittedClients } = plan.result}
     <ul>
       <li>
+        {t('copy.fromEnd')}
+        <button type="button" class="link" onclick={runAgain}>{t('rerunDialog.action')}</button>
+      </li>
+      <li>
         {t('copy.topics')}
         <p class="mono">{topics.join(', ') || t('word.none')}</p>
       </li>
@@ -68,11 +78,7 @@
       </li>
       <li>{t('copy.transactions')}</li>
       <li>
-        <b
-          >{current
-            ? t(session.lab?.savesRuns ? 'copy.replaces' : 'copy.notSaved', { name: current.name })
-            : t('copy.lab')}</b
-        >
+        <b>{current ? t(session.lab?.savesRuns ? 'copy.replaces' : 'copy.notSaved') : t('copy.lab')}</b>
       </li>
     </ul>
     <JobProgressBar {job} label={t('copy.copying')} />
@@ -95,6 +101,9 @@
     padding-left: 18px;
     list-style: disc;
     overflow-wrap: anywhere;
+  }
+  .link {
+    text-decoration: underline;
   }
   p {
     color: var(--text-2);

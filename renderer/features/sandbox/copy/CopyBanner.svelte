@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A bar that is shown while the lab runs on a copy of a log snapshot, with the way back to the user's lab. */
+  /** A bar that is shown in a temporary lab, which has a copy of a log snapshot or runs an experiment again, with the way back to the user's lab. */
   import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -10,6 +10,12 @@
   const labWindow = useLabWindow();
   const { session, snapshots } = labWindow;
   const { t } = useText();
+  const name = $derived(copy.title || copy.name);
+  const heading = $derived(
+    copy.isRerun
+      ? [t('copy.banner.rerun'), name].filter(Boolean).join(': ')
+      : t('copy.banner', { name: copy.name }),
+  );
   let isDescribing = $state(false);
   let isConfirming = $state(false);
   let isLeaving = $state(false);
@@ -23,21 +29,19 @@
   }
 </script>
 
-<section aria-label={t('copy.banner', { name: copy.name })}>
-  <b class="truncate">{t('copy.banner', { name: copy.name })}</b>
-  <span class="space"
-    >{t(session.lab?.savesRuns ? 'copy.banner.hint' : 'copy.notSaved', { name: copy.name })}</span
-  >
+<section aria-label={heading}>
+  <b class="truncate">{heading}</b>
+  <span class="space">{t(session.lab?.savesRuns ? 'copy.banner.hint' : 'copy.notSaved')}</span>
   {#if copy.description}
     <Button size="small" onclick={() => (isDescribing = true)}>{t('copy.showDescription')}</Button>
   {/if}
   <Button size="small" onclick={() => (isConfirming = true)}>{t('copy.leave')}</Button>
 </section>
-<Dialog bind:isOpen={isDescribing} title={copy.title || copy.name}>
+<Dialog bind:isOpen={isDescribing} title={name || heading}>
   <p class="prose">{copy.description}</p>
 </Dialog>
 <Dialog bind:isOpen={isConfirming} title={t('copy.leave')}>
-  <p>{t(session.lab?.savesRuns ? 'copy.replaces' : 'copy.notSaved', { name: copy.name })}</p>
+  <p>{t(session.lab?.savesRuns ? 'copy.replaces' : 'copy.notSaved')}</p>
   {#snippet actions()}
     <Button disabled={isLeaving} onclick={() => (isConfirming = false)}>{t('action.cancel')}</Button>
     <Button kind="primary" isBusy={isLeaving} onclick={() => void leave()}>{t('copy.leave.confirm')}</Button>

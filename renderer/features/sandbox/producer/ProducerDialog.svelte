@@ -3,6 +3,7 @@
   import Play from '@lucide/svelte/icons/play';
   import { untrack } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
@@ -26,8 +27,14 @@
 
   const ROUND_ROBIN = 'org.apache.kafka.clients.producer.RoundRobinPartitioner';
 
-  const dialog: NonNullable<SandboxStore['producerDialog']> = $props();
-  const { settings: initial, processId } = untrack(() => ({ ...dialog }));
+  interface Props extends NonNullable<SandboxStore['producerDialog']> {
+    /** Takes the settings instead of this lab, for a producer that another lab will start. Its name and topic are then fixed. */
+    readonly onApply?: (settings: ProducerSettings) => void;
+    readonly onClose?: () => void;
+  }
+
+  const dialog: Props = $props();
+  const { settings: initial, processId, onApply, onClose } = untrack(() => ({ ...dialog }));
   const labWindow = useLabWindow();
   const { labStore, session } = labWindow;
   const sandbox = useSandbox();
@@ -45,15 +52,16 @@
     if (validation.failure === null) return validation.result?.errors ?? [];
     return [formatFailureLine(validation.failure, text)];
   });
+  /** They are about the topics and IDs of this lab's cluster. */
   const warnings = $derived(
-    validation.result?.warnings.map((warning) => text.format(warning)).join(' ') ?? '',
+    onApply ? '' : (validation.result?.warnings.map((warning) => text.format(warning)).join(' ') ?? ''),
   );
   /** The warnings that the user has accepted. Different ones must be accepted again. */
   let acceptedWarnings = $state<string | null>(null);
   const acceptsWarnings = $derived(acceptedWarnings === warnings);
   const canStart = $derived(errors.length === 0 && (warnings === '' || acceptsWarnings));
   const toOptions = (...values: string[]) => values.map((value) => ({ value, label: value }));
-  const close = () => (sandbox.producerDialog = null);
+  const close = onClose ?? (() => (sandbox.producerDialog = null));
 
   $effect(() => {
     if (problems.length === 0) void validation.run();
@@ -64,6 +72,15 @@
     form.isTransactional = selected === 'transactional';
   }
 
+  async function launch(): Promise<void> {
+    const input = { ...settings, acceptsWarnings };
+    const process = await (processId === undefined
+      ? session.call('producers.start', input)
+      : session.call('producers.configure', { process: processId, settings: input }));
+    await labStore.reloadClients();
+    sandbox.selectClient(process);
+  }
+
   async function start(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (isStarting) return;
@@ -71,12 +88,7 @@
     await labWindow.attempt(async () => {
       await validation.run();
       if (!canStart) return;
-      const input = { ...settings, acceptsWarnings };
-      const process = await (processId === undefined
-        ? session.call('producers.start', input)
-        : session.call('producers.configure', { process: processId, settings: input }));
-      await labStore.reloadClients();
-      sandbox.selectClient(process);
+      await (onApply ?? launch)(settings);
       close();
     });
     isStarting = false;
@@ -116,7 +128,7 @@
   title={processId === undefined
     ? text.t('producer.title')
     : text.t('producer.configureTitle', { process: toProcessLabel(processId) })}
-  description={processId === undefined ? undefined : text.t('producer.configureWarning')}
+  description={processId === undefined || onApply ? undefined : text.t('producer.configureWarning')}
   width={620}
 >
   <form id={formId} onsubmit={start}>
@@ -134,13 +146,19 @@
       {text.t(`guarantee.${qualifyGuarantee(settings)}.about`)}
     </div>
     <div class="column">
-      <TextField label={text.t('producer.name')} disabled={processId !== undefined} bind:value={form.name} />
-      <TextField
-        label={text.t('producer.topic')}
-        isMono
-        bind:value={form.topic}
-        hint={text.t('producer.topicHint')}
-      />
+      {#if !onApply}
+        <TextField
+          label={text.t('producer.name')}
+          disabled={processId !== undefined}
+          bind:value={form.name}
+        />
+        <TextField
+          label={text.t('producer.topic')}
+          isMono
+          bind:value={form.topic}
+          hint={text.t('producer.topicHint')}
+        />
+      {/if}
       <label class="field">
         {text.t('producer.more')}
         <textarea
@@ -220,8 +238,15 @@
   </form>
   {#snippet actions()}
     <Button onclick={close}>{text.t('action.cancel')}</Button>
-    <Button kind="primary" icon={Play} isBusy={isStarting} disabled={!canStart} type="submit" form={formId}>
-      {text.t(processId === undefined ? 'producer.start' : 'producer.apply')}
+    <Button
+      kind="primary"
+      icon={onApply ? undefined : Play}
+      isBusy={isStarting}
+      disabled={!canStart}
+      type="submit"
+      form={formId}
+    >
+      {text.t(onApply ? 'rerunDialog.apply' : processId === undefined ? 'producer.start' : 'producer.apply')}
     </Button>
   {/snippet}
 </Dialog>

@@ -163,7 +163,7 @@ test('continues on a copy with stopped clients, and returns to the unchanged lab
   expect(await listStatuses()).toEqual(['aborted', 'ABORT', 'open']);
   const { value: clients } = await client.call('producers.list', {});
   expect(clients).toMatchObject([{ state: 'dead', osPid: null, settings: PRODUCER }]);
-  await expect(client.call('lab.setBrokerCount', { brokerCount: 3 })).rejects.toThrow('runs on one broker');
+  await expect(client.call('lab.setBrokerCount', { brokerCount: 3 })).rejects.toThrow('in a temporary lab');
 
   await client.call('broker.crash', null);
   await client.call('broker.start', null);

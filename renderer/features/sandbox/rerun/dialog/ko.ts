@@ -3,4 +3,27 @@ import type { rerunDialogEn } from './en.ts';
 /** Korean text of the Run again dialog. */
 export const rerunDialogKo: Record<keyof typeof rerunDialogEn, string> = {
   'rerunDialog.action': '다시 실행',
+  'rerunDialog.hint': '같은 단계를 반복하거나 설정 하나를 바꿔 결과를 비교합니다',
+  'rerunDialog.title': '다시 실행: {title}',
+  'rerunDialog.description':
+    '{isTemporary, select, true {지금 쓰는 임시 실습 환경을 지우고, } other {}}비어 있는 임시 실습 환경{count, plural, =1 {} other {(브로커 #대)}}에서 실행합니다. {savesRuns, select, true {현재 실행은 먼저 저장되고, 실행 중인 클라이언트는 종료됩니다.} other {실행 중인 클라이언트는 종료됩니다. 이 실습 환경은 실행을 저장하지 않으니 필요하면 먼저 내보내세요.}} 내 실습 환경의 토픽은 그대로 남고 언제든 돌아갈 수 있습니다.',
+  'rerunDialog.steps': '단계',
+  'rerunDialog.outcome': '당시 결과',
+  'rerunDialog.setup': '준비',
+  'rerunDialog.setup.hint': '실행을 시작할 때 이미 있던 토픽이나 클라이언트를 만드는 단계입니다.',
+  'rerunDialog.leftOut': '{number}단계를 해제해서 함께 제외됨',
+  'rerunDialog.omissions': '반복하지 않는 것',
+  'rerunDialog.change': '원하면 설정을 바꿔 보세요',
+  'rerunDialog.unset': '{key} 설정 안 함',
+  'rerunDialog.was': '원래 값: {value}',
+  'rerunDialog.undo': '되돌리기',
+  'rerunDialog.undo.label': '{key} 되돌리기',
+  'rerunDialog.apply': '적용',
+  'rerunDialog.protocol': '프로토콜',
+  'rerunDialog.switches': '{number}단계에서도 프로토콜을 바꾸지 않습니다',
+  'rerunDialog.firstStop': '처음 멈출 단계',
+  'rerunDialog.stopsHere': '여기서 멈춤',
+  'rerunDialog.noStop': '끝까지 실행',
+  'rerunDialog.start': '시작',
+  'rerunDialog.failed': '다시 실행하지 못했습니다.',
 };

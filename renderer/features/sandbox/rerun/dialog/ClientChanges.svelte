@@ -1,0 +1,103 @@
+<script lang="ts">
+  /** A client of an experiment, with the control that changes its settings and the changes made so far. */
+  import {
+    applyChanges,
+    type ExperimentClient,
+    toProperties,
+  } from '#core/lab-api/experiment/experiment-clients.ts';
+  import type { SettingChange } from '#core/lab-api/experiment/experiment-contract.ts';
+  import { classifyGuarantee } from '../../../../drawings/system/guarantee.ts';
+  import { useText } from '../../../../i18n/use-text.svelte.ts';
+  import Button from '../../../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../../../ui/controls/SegmentedControl.svelte';
+  import ProducerDialog from '../../producer/ProducerDialog.svelte';
+  import type { RerunForm } from './rerun-form.svelte.ts';
+
+  const ISOLATION_LEVELS = ['read_committed', 'read_uncommitted'] as const;
+
+  const { form, client }: { readonly form: RerunForm; readonly client: ExperimentClient } = $props();
+  const { t } = useText();
+  const changes = $derived(form.listChanges(client.process));
+  const settings = $derived(applyChanges(client.settings, client.process, changes));
+  const { consumer, transactionalId } = $derived(settings);
+  const name = $derived(t('story.subject', { role: consumer?.role ?? 'producer', client: client.process }));
+  let section: HTMLElement;
+  let isConfiguring = $state(false);
+
+  function undo(change: SettingChange): void {
+    // The pressed button disappears.
+    section.querySelector('button')?.focus();
+    form.undo(change);
+  }
+</script>
+
+<section aria-label={name} bind:this={section}>
+  <div class="head">
+    <b>{name}</b>
+    {#if !consumer}
+      <Button size="small" onclick={() => (isConfiguring = true)}>{t('producer.configure')}</Button>
+    {/if}
+  </div>
+  {#if consumer}
+    <SegmentedControl
+      label="isolation.level"
+      isMono
+      options={ISOLATION_LEVELS.map((value) => ({ value, label: value }))}
+      value={consumer.isolation}
+      onChange={(isolation) => form.configure(client, { ...settings, consumer: { ...consumer, isolation } })}
+    />
+  {:else if transactionalId === null}
+    <p>{t(`guarantee.${classifyGuarantee(settings)}`)}</p>
+  {:else if !changes.some(({ key }) => key === 'transactional.id')}
+    <p class="mono">transactional.id={transactionalId}</p>
+  {/if}
+  {#each changes as change (change.key)}
+    {@const { key, value } = change}
+    <p class="mono changed">{value === null ? t('rerunDialog.unset', { key }) : `${key}=${value}`}</p>
+    <p>
+      {t('rerunDialog.was', { value: toProperties(client.settings)[key] ?? t('producer.unset') })}
+      ·
+      <button
+        type="button"
+        class="link"
+        aria-label={t('rerunDialog.undo.label', { key })}
+        onclick={() => undo(change)}
+      >
+        {t('rerunDialog.undo')}
+      </button>
+    </p>
+  {/each}
+</section>
+{#if isConfiguring}
+  <ProducerDialog
+    {settings}
+    processId={client.process}
+    onApply={(edited) => form.configure(client, edited)}
+    onClose={() => (isConfiguring = false)}
+  />
+{/if}
+
+<style>
+  section {
+    display: grid;
+    justify-items: start;
+    gap: 2px;
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    width: 100%;
+  }
+  p {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    overflow-wrap: anywhere;
+  }
+  .changed {
+    color: var(--accent);
+  }
+  .link {
+    text-decoration: underline;
+  }
+</style>

@@ -1,0 +1,114 @@
+import { SvelteSet } from 'svelte/reactivity';
+import type { Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import {
+  type ExperimentClient,
+  listActors,
+  listClients,
+  toProperties,
+} from '#core/lab-api/experiment/experiment-clients.ts';
+import type { RerunOptions, SettingChange } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { StepCall } from '#core/lab-api/experiment/step-inputs.ts';
+import type { ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import { toForm, toSettings } from '../../producer/producer-form.ts';
+
+/** The commands that only prepare an experiment, if they come before any other. */
+const SETUP_CALLS: readonly StepCall[] = [
+  'topics.create',
+  'topics.configure',
+  'producers.start',
+  'producers.setRecords',
+  'consumers.start',
+  'sandbox.load',
+];
+
+/** The user's choices in the Run again dialog. Steps are numbered from 1. */
+export class RerunForm {
+  readonly experiment: Experiment;
+  /** The steps that the user has unticked. */
+  readonly unticked = new SvelteSet<number>();
+  transactionVersion: TransactionVersion;
+  #firstStop: number;
+  #changes: readonly SettingChange[] = $state.raw([]);
+
+  constructor(experiment: Experiment) {
+    const { steps } = experiment;
+    this.experiment = experiment;
+    this.transactionVersion = $state(experiment.transactionVersion);
+    this.#firstStop = $state(steps.findIndex((step) => !isSetup(step)) + 1 || 1);
+  }
+
+  /** Maps each step that is left out to the unticked step that causes this: itself, or the one that starts its client. */
+  readonly leftOut: ReadonlyMap<number, number> = $derived.by(() => {
+    const causes = new Map<number, number>();
+    const causesByClient = new Map<string, number | undefined>();
+    for (const [index, step] of this.experiment.steps.entries()) {
+      const number = index + 1;
+      const inherited = listActors(step).map((process) => causesByClient.get(process));
+      const own = this.unticked.has(number) ? number : undefined;
+      const cause = (inherited.includes(undefined) ? undefined : inherited[0]) ?? own;
+      if (cause !== undefined) causes.set(number, cause);
+      for (const process of step.started) causesByClient.set(process, cause);
+    }
+    return causes;
+  });
+
+  /** The numbers of the steps that will be played. */
+  readonly ticked: readonly number[] = $derived.by(() =>
+    this.experiment.steps.map((_, index) => index + 1).filter((number) => !this.leftOut.has(number)),
+  );
+
+  /** The clients that will start. A change applies to a letter, so a letter that comes again is listed once. */
+  readonly clients: readonly ExperimentClient[] = $derived.by(() =>
+    listClients(this.experiment.steps)
+      .filter(({ index }) => !this.leftOut.has(index + 1))
+      .filter(({ process }, index, all) => all.findIndex((each) => each.process === process) === index),
+  );
+
+  /** The first ticked step that waits for the user, or the number after the last step if none does. */
+  get firstStop(): number {
+    return this.ticked.find((number) => number >= this.#firstStop) ?? this.experiment.steps.length + 1;
+  }
+
+  set firstStop(number: number) {
+    this.#firstStop = number;
+  }
+
+  get options(): RerunOptions {
+    const { transactionVersion } = this;
+    return {
+      unticked: [...this.leftOut.keys()],
+      settings: this.clients.flatMap(({ process }) => this.listChanges(process)),
+      firstStop: this.firstStop,
+      ...(transactionVersion !== this.experiment.transactionVersion && { transactionVersion }),
+    };
+  }
+
+  listChanges(process: string): readonly SettingChange[] {
+    return this.#changes.filter((change) => change.process === process);
+  }
+
+  /** Replaces a client's changes with the differences between its original settings and `edited`. */
+  configure({ process, settings }: ExperimentClient, edited: ProducerSettings): void {
+    const [before, after] = [toComparable(settings), toComparable(edited)];
+    const changes = Object.keys({ ...before, ...after })
+      .filter((key) => before[key] !== after[key])
+      .map((key) => ({ process, key, value: after[key] ?? null }));
+    this.#changes = [...this.#changes.filter((change) => change.process !== process), ...changes];
+  }
+
+  undo(change: SettingChange): void {
+    this.#changes = this.#changes.filter((each) => each !== change);
+  }
+}
+
+function isSetup({ origin, call, outcome }: ExperimentStep): boolean {
+  return origin === 'earlier' || (SETUP_CALLS.includes(call) && outcome.fenced.length === 0);
+}
+
+/** The producer form spells out the default of `acks`, and a producer keeps its timeout without transactions. Neither is a change. */
+function toComparable(settings: ProducerSettings): ReturnType<typeof toProperties> {
+  return {
+    ...toProperties(toSettings(toForm(settings, ''), settings)),
+    'transaction.timeout.ms': String(settings.transactionTimeoutMs),
+  };
+}
