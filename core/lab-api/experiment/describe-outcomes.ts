@@ -47,6 +47,7 @@ function listFacts(
   const hasOwner = other !== undefined || new Set(rows.map(({ process }) => process)).size > 1;
   const hasTopic = new Set(rows.map(({ topic }) => topic)).size > 1;
   const hasDuplicate = other?.records.some(({ copies, count }) => copies > 1 && count > 0);
+  const hasPlain = rows.some(({ status }) => status === 'stored');
   const toFact = (kind: (typeof RANKS)[number], id: readonly unknown[], text: string) => ({
     id: id.join(' '),
     rank: RANKS.indexOf(kind),
@@ -62,6 +63,7 @@ function listFacts(
       if (isUncounted && (other !== undefined || count < 0)) return [];
       const text = formatText(language, 'fact.records', {
         ...{ process, topic, status, hasOwner, hasTopic, hasLeft: count < 0 },
+        isOpen: status === 'open' && hasPlain,
         records: nameRecords(row, language),
         count: isUncounted ? 0 : Math.abs(count),
         copies: copies > 1 || hasDuplicate ? copies : 0,

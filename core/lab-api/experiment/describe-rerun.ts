@@ -10,18 +10,21 @@ import { formatText, type TextParams } from './experiment-text.ts';
 type Result = Pick<RerunView, 'changes' | 'played' | 'newTimeout' | 'end'>;
 type Change = { readonly kind: 'setting' | 'version' | 'unticked' | 'added'; readonly params: TextParams };
 
-/** The room on a slide, in small Latin letters: one line of the headline, and two of the body. */
-const ROOM = { headline: 64, body: 240 };
+/** The room in the headline of a slide and in one line of its body, in small Latin letters. */
+const ROOM = { headline: 64, line: 120 };
 const NAME_LENGTH_MAX = 40;
 const VALUE_LENGTH_MAX = 24;
-/** How much the body tells, from the most to the least: the numbers of changes, of facts of each outcome, and of named and told steps. */
+/**
+ * How much the body tells, in order of preference: the numbers of changes, of facts of each outcome, of named steps and of differing
+ * steps. The later difference is often the point of the experiment, so it may begin a third line.
+ */
 const DETAILS = [
-  { changes: 3, facts: 2, names: 2, steps: 2 },
-  { changes: 3, facts: 1, names: 2, steps: 2 },
-  { changes: 3, facts: 1, names: 1, steps: 2 },
-  { changes: 3, facts: 1, names: 0, steps: 2 },
-  { changes: 1, facts: 1, names: 0, steps: 2 },
-  { changes: 1, facts: 1, names: 0, steps: 1 },
+  { changes: 3, facts: 2, names: 2, steps: 2, lines: 2 },
+  { changes: 3, facts: 1, names: 2, steps: 2, lines: 2 },
+  { changes: 3, facts: 1, names: 1, steps: 2, lines: 2 },
+  { changes: 3, facts: 1, names: 0, steps: 2, lines: 2.5 },
+  { changes: 1, facts: 1, names: 0, steps: 2, lines: 2.5 },
+  { changes: 1, facts: 1, names: 0, steps: 1, lines: 2.5 },
 ] as const;
 type Detail = (typeof DETAILS)[number];
 
@@ -31,35 +34,32 @@ export function describeRerun(
   language: ScenarioLanguage,
 ): { readonly headline: string; readonly body: string } {
   const changes = listChanges(result.changes, language);
-  const bodies = DETAILS.map((detail) => {
-    const named = joinFirst(
-      changes.map(({ kind, params }) => formatText(language, `change.${kind}`, params)),
-      detail.changes,
-    );
-    const verdict = result.end?.verdict;
-    const isInHeadline =
-      changes.length === 1 && changes[0]?.kind !== 'setting' && (verdict === 'same' || verdict === 'differs');
-    const changed =
-      changes.length === 0 || isInHeadline ? '' : formatText(language, 'changes', { changes: named });
-    return [changed, ...explainVerdict(result, detail, language)].filter(Boolean).join(' ');
-  });
-  return {
-    headline: chooseFitting(listHeadlines(result, changes, language), ROOM.headline),
-    body: chooseFitting(bodies, ROOM.body),
-  };
-}
-
-function listHeadlines({ end }: Result, changes: readonly Change[], language: ScenarioLanguage): string[] {
-  const verdict = end?.verdict ?? 'incomplete';
-  if (changes.length === 0 || verdict === 'timing' || verdict === 'incomplete')
-    return [formatText(language, `headline.${verdict}`)];
+  const verdict = result.end?.verdict ?? 'incomplete';
+  const isCaused = changes.length > 0 && (verdict === 'same' || verdict === 'differs');
+  const blame = (kind: Change['kind'] | 'count', params: TextParams) =>
+    formatText(language, 'headline.changed', {
+      cause: formatText(language, `cause.${kind}`, params),
+      verdict,
+    });
   const named =
-    changes.length > 1
-      ? []
-      : changes.map(({ kind, params }) => formatText(language, `cause.${kind}`, params));
-  return [...named, formatText(language, 'cause.count', { count: changes.length })].map((cause) =>
-    formatText(language, 'headline.changed', { cause, verdict }),
+    isCaused && changes.length === 1
+      ? changes.find(({ kind, params }) => measure(blame(kind, params)) <= ROOM.headline)
+      : undefined;
+  const tellChanges = (max: number): string => {
+    if (named) return named.kind === 'setting' ? formatText(language, 'values', named.params) : '';
+    const texts = changes.map(({ kind, params }) => formatText(language, `change.${kind}`, params));
+    return texts.length > 0 ? formatText(language, 'changes', { changes: joinFirst(texts, max) }) : '';
+  };
+  const bodies = DETAILS.map((detail) =>
+    [tellChanges(detail.changes), ...explainVerdict(result, detail, language)].filter(Boolean).join(' '),
   );
+  const body = bodies.find((text, index) => measure(text) <= ROOM.line * (DETAILS[index]?.lines ?? 0));
+  return {
+    headline: isCaused
+      ? blame(named?.kind ?? 'count', named?.params ?? { count: changes.length })
+      : formatText(language, `headline.${verdict}`),
+    body: body ?? shorten(bodies.at(-1) ?? '', 2 * ROOM.line),
+  };
 }
 
 function listChanges(
@@ -133,14 +133,9 @@ function describeTimeout({ played, newTimeout }: Result, language: ScenarioLangu
 /** Estimates the width of a text in small Latin letters. */
 function measure(text: string): number {
   return [...text].reduce(
-    (sum, character) => sum + (character >= '\u2e80' ? 1.8 : /[A-Z]/.test(character) ? 1.3 : 1),
+    (sum, character) => sum + (character >= '\u2e80' ? 2 : /[A-Z]/.test(character) ? 1.3 : 1),
     0,
   );
-}
-
-/** Returns the first text that fits, or else the start of the last one. */
-function chooseFitting(texts: readonly string[], room: number): string {
-  return texts.find((text) => measure(text) <= room) ?? shorten(texts.at(-1) ?? '', room);
 }
 
 function shorten(text: string, room: number): string {

@@ -68,7 +68,7 @@ const en = {
   'fact.records':
     "{hasOwner, select, true {{process}'s } other {}}{records}{hasTopic, select, true { in {topic}} other {}} {count, plural, one {was} other {were}} " +
     '{hasLeft, select, true {no longer } other {}}{status, select, open {stored} other {{status}}}' +
-    '{copies, plural, =0 {} =1 { once} =2 { twice (a duplicate)} other { # times (duplicates)}}{status, select, open {, uncommitted} other {}}',
+    '{copies, plural, =0 {} =1 { once} =2 { twice (a duplicate)} other { # times (duplicates)}}{isOpen, select, true { in a transaction} other {}}',
   'fact.more': '{count, plural, one {# more thing} other {# more things}} happened',
   'fact.separator': '; ',
   outcome: '{facts}',
@@ -109,6 +109,7 @@ const en = {
   'change.added': '{count, plural, one {# step} other {# steps}} added',
   'change.unset': 'unset',
   changes: 'Changed: {changes}.',
+  values: 'It was {was}, and is now {value}.',
   'headline.changed': '{cause}, the result {verdict, select, same {is the same} other {differs}}.',
   'headline.same': 'The result is the same as in the original run.',
   'headline.differs': 'Nothing was changed, but the result differs.',
@@ -117,7 +118,7 @@ const en = {
   step: 'step {number}{hasName, select, true { ({name})} other {}}',
   same: 'The runs do not differ: every step led to the same records, statuses and errors.',
   first: 'The runs first differ at {step}. {contrast}',
-  later: 'They also differ at {step}. {contrast}',
+  later: 'Then {step} differs. {contrast}',
   'timeout.new': '{timeout} ran out for {process} before step {number}, in this run only.',
   'timeout.old': '{timeout} ran out for {process} at step {number}, in the original run only.',
   incomplete: 'It failed at {step}, which could not be performed or did not finish.',
@@ -190,7 +191,7 @@ const ko: Record<ExperimentTextKey, string> = {
     '{hasOwner, select, true {{process}의 } other {}}{records:이/가} {hasTopic, select, true {{topic}에서 } other {}}' +
     '{copies, plural, =0 {} =1 {한 번만 } other {#번 중복 }}' +
     '{hasLeft, select, true {{status, select, open {진행 중} committed {커밋} aborted {중단} lost {유실} other {저장}} 상태를 벗어났} ' +
-    'other {{status, select, open {저장(커밋 전)} committed {커밋} aborted {중단} lost {유실} other {저장}}되었}}',
+    'other {{isOpen, select, true {트랜잭션 안에서 } other {}}{status, select, committed {커밋} aborted {중단} lost {유실} other {저장}}되었}}',
   'fact.more': '그 밖에 {count, number}가지 일이 있었',
   'fact.separator': '고, ',
   outcome: '{facts}습니다',
@@ -230,6 +231,7 @@ const ko: Record<ExperimentTextKey, string> = {
   'change.added': '단계 {count, number}개 추가',
   'change.unset': '미설정',
   changes: '변경: {changes}.',
+  values: '{was}에서 {value:으로/로} 바꿨습니다.',
   'headline.changed':
     '{cause}{verdict, select, same {더라도 결과는 같습니다} other {니 결과가 달라졌습니다}}.',
   'headline.same': '원래 실행과 결과가 같습니다.',
