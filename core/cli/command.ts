@@ -6,6 +6,8 @@ import { parsePort } from '#core/host/parse-port.ts';
 export const EXIT_OK = 0;
 export const EXIT_FAILED = 1;
 export const EXIT_USAGE = 2;
+/** Any failure of `rerun`, whose status 1 means that the runs differ. */
+export const EXIT_INCOMPLETE = 3;
 /** Conventional exit status after Ctrl+C. */
 export const EXIT_INTERRUPTED = 130;
 

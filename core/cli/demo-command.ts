@@ -5,26 +5,14 @@ import { formatRecordName } from '#core/format/record-content.ts';
 import { listOutput } from '#core/history/handlers/processes.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
-import { toSnapshotError } from '#core/lab/export/snapshot-error.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { listReceived } from '#core/lab-api/views/delivery-views.ts';
 import { chooseAction, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
 import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
-import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import {
-  CommandError,
-  EXIT_FAILED,
-  EXIT_OK,
-  printError,
-  printLine,
-  resolvePath,
-  UsageError,
-} from './command.ts';
-import { checkOutputFile, findExportFormat } from './export-files.ts';
-import { formatExportedFile } from './export-with-lab.ts';
+import { CommandError, EXIT_FAILED, EXIT_OK, printError, printLine } from './command.ts';
+import { checkRunOutput, formatExportedFile, type RunOutput } from './export-with-lab.ts';
 import { type ClusterArguments, loadClusterSettings, selectsCluster } from './source-options.ts';
 import { withTemporaryLab } from './temporary-lab.ts';
 
@@ -48,7 +36,7 @@ export interface DemoArguments extends ClusterArguments {
 
 /** Runs the demo. Returns exit status 0 if it reached its last step, otherwise 1. */
 export function runDemo(args: DemoArguments): Promise<number> {
-  const output = args.out === undefined ? undefined : checkOutput(args.out, args.force);
+  const output = args.out === undefined ? undefined : checkRunOutput(args.out, args.force);
   return withTemporaryLab(
     async ({ lab, stop }, signal) => {
       signal.addEventListener('abort', () => void stop().then(() => process.exit(EXIT_FAILED)));
@@ -68,24 +56,7 @@ export function runDemo(args: DemoArguments): Promise<number> {
   );
 }
 
-/** Rejects an unusable output file before the demo runs. */
-function checkOutput(out: string, force: boolean) {
-  const format = findExportFormat(out);
-  if (format === undefined) throw new UsageError(`--out ${out}: the name must end in .fence or .html`);
-  const path = resolvePath(out);
-  try {
-    checkOutputFile(new NodeDisk(), path, format, force);
-  } catch (error) {
-    throw toSnapshotError(error, (reason) => labMessage('lab.exportFailed', { name: out, reason }));
-  }
-  return { out, path, format };
-}
-
-async function saveRun(
-  lab: Lab,
-  { out, ...file }: ReturnType<typeof checkOutput>,
-  args: DemoArguments,
-): Promise<void> {
+async function saveRun(lab: Lab, { out, ...file }: RunOutput, args: DemoArguments): Promise<void> {
   // A remote cluster's other topics are not part of the run.
   const topics = selectsCluster(args) ? (lab.demo.currentRun?.topics ?? []) : [];
   const exported = await requireSnapshots(lab).export(

@@ -1,4 +1,4 @@
-/** The file names that `export` and `demo --out` accept. */
+/** The file names that `export` and `--out` accept. */
 
 import type { Disk } from '#core/base/disk.ts';
 import { verbatim } from '#core/base/message.ts';

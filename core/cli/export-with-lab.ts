@@ -1,17 +1,21 @@
-/** The exports that need a lab, because they contain a history or a story: the demo's run, a log snapshot's copy and replay pages. */
+/** The exports that need a lab, because they contain a history or a story: a command's run, a log snapshot's copy and replay pages. */
 
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import type { TaskControl } from '#core/base/task.ts';
 import { openLogPath } from '#core/lab/calls/log-calls.ts';
 import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
+import { toSnapshotError } from '#core/lab/export/snapshot-error.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
   ExportedFileView,
   ExportFormat,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
-import { isSnapshotFile } from './export-files.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { resolvePath, UsageError } from './command.ts';
+import { checkOutputFile, findExportFormat, isSnapshotFile } from './export-files.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { resolveSource, type SourceArguments } from './source-options.ts';
 
@@ -40,6 +44,22 @@ export async function exportSource(
     : undefined;
   const id = archive?.archiveId ?? (await openLogPath(local, path, control)).id;
   return snapshots.export(selection, { ...options, source: id, scenario: archive?.scenario ?? null });
+}
+
+/** The file in which a command saves its run. `out` is the path as the user typed it. */
+export type RunOutput = { readonly out: string; readonly path: string; readonly format: ExportFormat };
+
+/** Rejects an unusable output file before the run starts. */
+export function checkRunOutput(out: string, force: boolean): RunOutput {
+  const format = findExportFormat(out);
+  if (format === undefined) throw new UsageError(`--out ${out}: the name must end in .fence or .html`);
+  const path = resolvePath(out);
+  try {
+    checkOutputFile(new NodeDisk(), path, format, force);
+  } catch (error) {
+    throw toSnapshotError(error, (reason) => labMessage('lab.exportFailed', { name: out, reason }));
+  }
+  return { out, path, format };
 }
 
 /** Returns the size and the checks of an exported file, which the user named `out`. */

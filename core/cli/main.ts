@@ -16,7 +16,15 @@ import { LIST_FORMS } from '#core/lab-api/records/record-list.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { BrokerArguments } from './broker-command.ts';
-import { CommandError, EXIT_FAILED, EXIT_OK, EXIT_USAGE, printError, writeStderr } from './command.ts';
+import {
+  CommandError,
+  EXIT_FAILED,
+  EXIT_INCOMPLETE,
+  EXIT_OK,
+  EXIT_USAGE,
+  printError,
+  writeStderr,
+} from './command.ts';
 import type { CompareArguments } from './compare-command.ts';
 import type { DemoArguments } from './demo-command.ts';
 import type { DoctorArguments } from './doctor-command.ts';
@@ -26,6 +34,7 @@ import type { ExportArguments } from './export-command.ts';
 import { addExamples, normalizeHelpArguments } from './help.ts';
 import type { InspectOptions } from './inspect-command.ts';
 import type { OpenArguments } from './open-command.ts';
+import type { RerunArguments } from './rerun-command.ts';
 import type { ScenarioRunArguments } from './scenario-command.ts';
 import { addClusterOptions, selectsCluster } from './source-options.ts';
 import { addTransactions } from './transactions-options.ts';
@@ -66,6 +75,7 @@ function createProgram(): Command {
   addDemo(fencepost);
   addVerify(fencepost, flushAndExit);
   addCompare(fencepost);
+  addRerun(fencepost);
   addInspect(fencepost);
   addDump(fencepost);
   addDoctor(fencepost);
@@ -164,6 +174,31 @@ function addCompare(fencepost: Command): void {
     .action(async (options: CompareArguments) => {
       const { runCompare } = await import('./compare-command.ts');
       flushAndExit(await runCompare(options));
+    });
+}
+
+function addRerun(fencepost: Command): void {
+  fencepost
+    .command('rerun')
+    .description("Run a log snapshot's experiment again, and compare the outcomes")
+    .argument('<file>', '.fence file of a sandbox run')
+    .option(
+      '--set <client:key=value>',
+      "change a client's setting; an empty value unsets it; can be repeated",
+      collectValues,
+      [],
+    )
+    .addOption(createTransactionVersionOption(['0', '1', '2']))
+    .option('--out <file>', 'save the new run as a log snapshot (.fence) or a replay page (.html)')
+    .option('--force', 'replace the output file if it exists', false)
+    .option('--json', 'print one JSON object instead of text', false)
+    .addHelpText(
+      'after',
+      '\nExit status: 0 if the outcome is the same, 1 if it differs, 3 if the run could not be completed.',
+    )
+    .action(async (file: string, options: RerunArguments) => {
+      const { runRerun } = await import('./rerun-command.ts');
+      flushAndExit(await runRerun(file, options));
     });
 }
 
@@ -398,15 +433,22 @@ function flushAndExit(status: number): void {
   });
 }
 
+/** Returns the exit status of a command that ends early. For `rerun`, 0 and 1 are verdicts, which such an end must not claim. */
+function toErrorStatus(status: number): number {
+  return commandName === 'rerun' && status <= EXIT_FAILED ? EXIT_INCOMPLETE : status;
+}
+
 let hasStdoutFailed = false;
 
 function handleStdoutError(error: NodeJS.ErrnoException): void {
   // A closed pipe is not an error, as in `fencepost inspect DIR | head`.
-  if (error.code === 'EPIPE') process.exit(0);
+  if (error.code === 'EPIPE') process.exit(toErrorStatus(EXIT_OK));
   if (hasStdoutFailed) return;
   hasStdoutFailed = true;
   const reason = escapeUnprintable(describeDiskError(error).text);
-  writeStderr(`fencepost: standard output cannot be written: ${reason}\n`, () => process.exit(EXIT_FAILED));
+  writeStderr(`fencepost: standard output cannot be written: ${reason}\n`, () =>
+    process.exit(toErrorStatus(EXIT_FAILED)),
+  );
 }
 
 // Ignore write errors on stderr, because they cannot be reported anywhere.
@@ -419,19 +461,19 @@ async function reportError(error: unknown): Promise<number> {
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT_OK : EXIT_USAGE;
   if (error instanceof CommandError) {
     printError(commandName, error.message);
-    return error.status;
+    return toErrorStatus(error.status);
   }
   const { KafkaError } = await import('#core/protocol/kafka-error.ts');
   if (error instanceof LabError || error instanceof KafkaError) {
     const { describeFailure } = await import('#core/lab/describe-failure.ts');
     const { message, hint } = describeFailure(error);
     printError(commandName, hint === null ? message : `${message.replace(/\.?$/, '.')} ${hint}`);
-    return EXIT_FAILED;
+    return toErrorStatus(EXIT_FAILED);
   }
   const { message, stack } = error instanceof Error ? error : new Error(String(error));
   printError('fencepost', message.replaceAll('\n', ' '));
   if (process.env['FENCEPOST_DEBUG'] !== undefined) writeStderr(`${stack}\n`);
-  return EXIT_FAILED;
+  return toErrorStatus(EXIT_FAILED);
 }
 
 const fencepost = createProgram();

@@ -19,6 +19,7 @@ describe('usage errors', () => {
     ['an invalid port', ['lab', '--port', '99999'], 'port'],
     ['a missing argument', ['inspect'], 'path'],
     ['a setting without values', ['compare', '--records', 'a', '--vary', 'acks'], '--vary acks'],
+    ['a setting without its client', ['rerun', 'a.fence', '--set', 'acks=1'], 'B:transactional.id'],
     ['an unknown scenario', ['scenario', 'run', 'no-such-scenario'], '"no-such-scenario"'],
     ['no scenario at all', ['scenario', 'run'], '--all'],
   ])('prints a one-line error and exits with status 2 for %s', async (_, args, expectedText) => {
