@@ -25,10 +25,14 @@ export const OUTPUT_TONE = oneOf('normal', 'signal', 'good', 'rejected');
 /** The producer properties that can hold a credential. */
 const SECRET_KEY = /^(sasl|ssl)\.|password|secret|credential|auth|token/i;
 
-/** Producer properties. An export omits those that can hold a credential. */
+/** Returns producer properties as an export has them: without those that can hold a credential. */
+export function omitSecrets(config: { readonly [key: string]: string }): { [key: string]: string } {
+  return Object.fromEntries(Object.entries(config).filter(([key]) => !SECRET_KEY.test(key)));
+}
+
 const CONFIG: Field<{ readonly [key: string]: string }> = {
   ...v.record(v.string(), name),
-  toExported: (config) => Object.fromEntries(Object.entries(config).filter(([key]) => !SECRET_KEY.test(key))),
+  toExported: omitSecrets,
 };
 
 /** The longest key, value or header of a producer's pattern. */

@@ -5,6 +5,7 @@
 
 import type { Message } from '#core/base/message.ts';
 import type { Json } from '#core/events/events.ts';
+import type { MissingReason } from '../experiment/experiment.ts';
 import type { RecordedRun } from '../recorded-run.ts';
 import type { RunName } from '../run-name.ts';
 import type { Note, StoryText } from './story-views.ts';
@@ -201,6 +202,8 @@ export type SnapshotPlanView = {
   readonly stepCount: number;
   /** The number of records of producers' lists that have not been sent, and that a log snapshot has unless it is redacted. */
   readonly unsentRecordCount: number;
+  /** How much of the experiment a log snapshot has unless it is redacted, or why it has none. */
+  readonly experiment: 'whole' | 'partial' | MissingReason;
   /** The notes whose step or record it does not have. */
   readonly omittedNotes: readonly Note[];
   /** The lab's recipe, if the selection has only its topics. Null for an opened file, which has a single draft. */

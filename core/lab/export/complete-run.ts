@@ -70,6 +70,11 @@ export function completeRun(
             ? { ...steps, deletions: [...steps.deletions, ...listLaterDeletions(lab, history, names)] }
             : null;
         },
+        // The lab no longer has a list that was replaced.
+        readList: async (list) => {
+          const stored = (await recorded?.readList?.(list)) ?? [];
+          return stored.length > 0 ? stored : ((await logs.readList?.(list)) ?? []);
+        },
         checks: recorded?.checks ?? [],
         snapshot: async (isSelected) => ({
           ...(await logs.snapshot(
@@ -90,6 +95,8 @@ export function completeRun(
       ...(saved ?? live),
       deletedTopics,
       readStory: async () => story,
+      // The lab's own experiment belongs to the next visit.
+      readExperiment: async () => (await saved?.readExperiment?.(task)) ?? ({ missing: 'empty' } as const),
       prepareExport,
     });
     await new SnapshotService(

@@ -40,7 +40,9 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
   const mentions = new Map(
     recording || directory?.isOwn ? await readMentions(source, recording?.history, task) : [],
   );
-  for (const { name, createdAtMs } of recording ? listClientTopics(recording) : [])
+  for (const { name, createdAtMs } of recording
+    ? [...listClientTopics(recording), ...(await listStepTopics(source, task))]
+    : [])
     mentions.set(name, Math.min(mentions.get(name) ?? Infinity, createdAtMs));
   const deletedKeys = new Set(deletedTopics);
   const deletedNames = new Set(deletedTopics.map((key) => key.replace(/@.*/, '')));
@@ -76,6 +78,13 @@ function listClientTopics(recording: Recording): readonly DatedTopic[] {
     ),
     ...listRecordedEvents(recording).flatMap(({ type, data }) => (type === 'process.configured' ? data : [])),
   ].flatMap(({ launchTopics = [], recordTopics = [] }) => launchTopics.concat(recordTopics));
+}
+
+/** Returns the topics of the experiment, which can begin before the retained events. */
+async function listStepTopics(source: Source, task: Task): Promise<readonly DatedTopic[]> {
+  const found = await source.readExperiment?.(task);
+  const steps = found && 'experiment' in found ? found.experiment.steps : [];
+  return steps.flatMap(({ topics }) => topics.filter(({ createdAtMs }) => createdAtMs > 0));
 }
 
 /** Joins the deleted topics of consecutive runs of the demo, of which every rehearsal would otherwise leave a row. */

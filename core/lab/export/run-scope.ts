@@ -28,7 +28,7 @@ export function findRunScope(lab: LabContext, run: RecordedRun | 'sandbox'): Run
     afterSeq: sinceSeq,
     hasTopic: ({ name, firstSeq, deletedSeq = Infinity }) =>
       topics.includes(name) && firstSeq <= endSeq && deletedSeq > sinceSeq,
-    start: { sinceSeq, startedAtMs },
+    start: { sinceSeq, startedAtMs, endSeq },
   };
 }
 

@@ -4,6 +4,7 @@ import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
+import type { ExperimentView } from '#core/lab-api/experiment/experiment.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { findStepRecipe, nameRun } from '#core/lab-api/run-name.ts';
@@ -36,7 +37,7 @@ import { findRemovedNotes } from '#core/snapshot/scope/deleted-records.ts';
 import { findScope } from '#core/snapshot/scope/find-scope.ts';
 import { listExportedNames } from '#core/snapshot/scope/list-exported-names.ts';
 import { narrowHistory } from '#core/snapshot/scope/narrow-history.ts';
-import { selectLists } from '#core/snapshot/scope/select-lists.ts';
+import { selectSandbox } from '#core/snapshot/scope/select-lists.ts';
 import type { SourceTopic } from '#core/snapshot/scope/topic-choice.ts';
 import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
 import { isCoordinatorTopic, readPrefix } from '#core/snapshot/source/log-snapshot.ts';
@@ -110,6 +111,7 @@ interface SelectedSource {
 /** An export whose selection has been validated. */
 interface PreparedExport extends SelectedSource {
   readonly story: Story;
+  readonly experiment: ExperimentView;
   /** The number of notes that the file should have. It reports those that its selection leaves out. */
   readonly noteCount: number;
   readonly options: ExportOptions;
@@ -152,7 +154,7 @@ export class SnapshotService {
 
   async #createPlan(selection: SnapshotSelection, exported: ExportedSource): Promise<SnapshotPlanView> {
     const task = new Task({ clock: this.#lab.platform.clock });
-    const { source, selected } = await this.#resolve(selection, exported, task);
+    const { source, selected, experiment } = await this.#resolve(selection, exported, task);
     const logs = await source.estimate(selected.partitionFilter);
     const history = source.getHistory(selected.selection);
     // The plan reads logs only for a note on an internal topic, so that it is quick for a source of any size.
@@ -167,16 +169,21 @@ export class SnapshotService {
     const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
-    const { readList } = source;
+    const sandbox = await selectSandbox({ ...source, experiment }, selected, history, scope);
     let unsentRecordCount = 0;
-    for await (const { unsentCount } of readList ? selectLists({ readList }, selected, history, scope) : [])
-      unsentRecordCount += unsentCount;
+    for await (const { unsentCount } of sandbox.lists) unsentRecordCount += unsentCount;
     return {
       selection: selected.selection,
       topicKeys: selected.choice.selected.map(({ key }) => key),
       partitions: logs.partitions,
       name: nameRun(kept),
       unsentRecordCount,
+      experiment:
+        'missing' in sandbox.experiment
+          ? sandbox.experiment.missing
+          : sandbox.experiment.experiment.omissions.includes('unexported')
+            ? 'partial'
+            : 'whole',
       stepCount: kept?.steps.length ?? 0,
       ...matchRecipe(kept?.steps ?? [], recipes, selected.choice.selected, lab),
       omittedNotes: exported.story?.notes?.filter((note) => !kept?.notes.includes(note)) ?? [],
@@ -244,7 +251,7 @@ export class SnapshotService {
       const parts = format === 'html' ? REPLAY_PARTS : selection.parts;
       if (parts?.length === 0)
         throw labError('EMPTY_SELECTION', labMessage('lab.emptySelection'), 'hint.selectPart');
-      const { source, selected } = await this.#resolve(
+      const { source, selected, experiment } = await this.#resolve(
         { ...selection, ...(parts && { parts }) },
         options,
         task,
@@ -254,6 +261,7 @@ export class SnapshotService {
       const prepared = {
         source,
         selected,
+        experiment,
         options,
         task,
         ...(await this.#readStory(options, { source, selected }, task)),
@@ -265,7 +273,7 @@ export class SnapshotService {
   }
 
   async #writeSnapshot(
-    { source, selected, story, noteCount, options, task }: PreparedExport,
+    { source, selected, story, experiment, noteCount, options, task }: PreparedExport,
     path: string,
   ): Promise<readonly SnapshotCheck[]> {
     const omitted = new Set(options.omittedLogs);
@@ -277,8 +285,11 @@ export class SnapshotService {
       const { disk, clock, random } = this.#lab.platform;
       const { codecs, writtenBy, createTempDirectory } = this.#host;
       const history = source.getHistory(selected.selection);
-      // A page cannot be continued, so it needs no lists.
-      const readList = options.format === 'html' ? undefined : source.readList;
+      // A page cannot be continued or run again.
+      const sandbox =
+        options.format === 'html'
+          ? undefined
+          : { experiment, readList: source.readList, omittedLogs: options.omittedLogs };
       const written = await writeSelection(
         { disk, clock, random, codecs, createTempDirectory, path, task },
         {
@@ -286,7 +297,7 @@ export class SnapshotService {
           selected,
           scanLog: source.scanLog,
           redact: options.redact === true,
-          listSource: readList && { readList, omittedLogs: options.omittedLogs },
+          sandbox,
           history: history && { ...history, originMs: options.originMs ?? history.originMs },
           story,
           noteCount,
@@ -452,7 +463,10 @@ export class SnapshotService {
     await task.yieldIfDue();
     const topics = await readSourceTopics(opened, task);
     await task.yieldIfDue();
-    return { source, selected: await resolveSelection(selection, { ...source, topics }) };
+    const experiment: ExperimentView = (run !== 'demo' && (await opened.readExperiment?.(task))) || {
+      missing: 'empty',
+    };
+    return { source, experiment, selected: await resolveSelection(selection, { ...source, topics }) };
   }
 
   #assertOutsideSources(path: string): void {

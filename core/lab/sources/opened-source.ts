@@ -66,6 +66,11 @@ export async function createOpenedSource(
       const { steps, isPartial } = projected;
       return { ...story, steps, notes: projected.notes, isPartial: isPartial || story.isPartial };
     },
+    async readExperiment(task) {
+      const loaded = (await opened.archive?.readExperiment(task)) ?? { missing: 'empty' };
+      if ('missing' in loaded) return loaded;
+      return { experiment: loaded.experiment, readList: async ({ id }) => loaded.lists.get(id) ?? [] };
+    },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) =>
       past ? readTransactionRecords(past, id, task) : opened.readTransactionRecords(id, task),

@@ -15,6 +15,7 @@ export const ARCHIVE_FILES = {
   timeline: 'timeline.ndjson',
   baseline: 'baseline.ndjson',
   story: 'story.json',
+  experiment: 'experiment.json',
   frames: 'frames.pcap',
   scenario: 'scenario.json',
   scenarioResults: 'verdicts.ndjson',

@@ -40,6 +40,7 @@ const EXCEPTIONS: { readonly [check in SnapshotCheckName]?: string } = {
 const REPLAY_ENTRIES = [
   [ARCHIVE_FILES.baseline, 'events that describe the state before the timeline'],
   [ARCHIVE_FILES.story, "the author's title and notes, and the narrated steps"],
+  [ARCHIVE_FILES.experiment, 'what the author did in the sandbox, and the outcome of each step'],
 ] as const;
 
 const EXTRACTION_STEPS = `## Extracting the files
@@ -60,6 +61,11 @@ fencepost inspect logs
 LOGS_COPY=$(mktemp -d fencepost-data.XXXXXX) && cp -R logs/. "$LOGS_COPY"
 fencepost broker --data "$LOGS_COPY" --port 0 --adopt
 \`\`\`
+`;
+
+const RERUN_NOTE = `
+\`fencepost rerun FILE.fence\` repeats the author's steps in a temporary lab, and reports where the outcomes differ. In the window, select
+Run again.
 `;
 
 const PREPARED_ROWS_MAX = 100;
@@ -114,7 +120,7 @@ ${renderNotesSection(story, manifest)}${EXTRACTION_STEPS}
 ${renderCorruptionSection(manifest.checks)}${renderPreparedSection(manifest.decided)}${hasPartitions ? renderKafkaSteps(logs) : ''}${hasFrames ? renderWiresharkSection(frames.brokerPort) : ''}## With Fencepost
 
 Drop the \`.fence\` file on Fencepost's window.
-${hasPartitions ? FENCEPOST_COMMANDS : ''}`;
+${hasPartitions ? FENCEPOST_COMMANDS : ''}${entries.has(ARCHIVE_FILES.experiment) ? RERUN_NOTE : ''}`;
 }
 
 /** Renders the author's description and notes, and the number of notes that the selection excludes. */

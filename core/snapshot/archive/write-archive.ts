@@ -1,6 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { ExperimentView } from '#core/lab-api/experiment/experiment.ts';
 import { formatListLine } from '#core/lab-api/records/list-setting.ts';
 import type {
   SnapshotCheck,
@@ -21,6 +22,7 @@ import type { ExportedList } from './list-file.ts';
 import { MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
+import { formatExperiment } from './stored-experiment.ts';
 import { type PositionRange, selectStory } from './stored-story.ts';
 import { countExcessLines, createExportScope, formatTimelineLine, isInTimeRange } from './timeline.ts';
 
@@ -67,7 +69,9 @@ export interface ArchiveContents {
   readonly scope?: NameScope | undefined;
   /** Null for a snapshot of a directory, which has only logs. */
   readonly history: SnapshotHistory | null;
-  /** The lists to which the history refers. */
+  /** By default it is missing as `empty`. */
+  readonly experiment?: ExperimentView | undefined;
+  /** The lists to which the history and the experiment refer. */
   readonly lists?: AsyncIterable<ExportedList> | undefined;
   readonly scenario: SnapshotScenario | null;
   /** The source's whole story, to which the selection is applied. */
@@ -131,6 +135,9 @@ class ArchiveWriter {
     if (hasPart(contents.selection, 'logs')) await this.#writeLogs(contents.snapshot);
     const { checks: historyChecks, range, ...history } = await this.#writeHistory(contents);
     for await (const list of contents.lists ?? []) await this.#writeList(list);
+    const { experiment = { missing: 'empty' } } = contents;
+    if ('experiment' in experiment)
+      await this.#addText(ARCHIVE_FILES.experiment, [formatExperiment(experiment.experiment)]);
     const story = contents.story && selectStory(contents.story, contents, range);
     if (story) await this.#addText(ARCHIVE_FILES.story, [JSON.stringify(story, null, 1), '\n']);
     const omittedNotes =
@@ -164,6 +171,7 @@ class ArchiveWriter {
       decided: hasPart(contents.selection, 'logs') ? contents.snapshot.decided : [],
       ...history,
       scenario: scenario?.id ?? null,
+      ...('missing' in experiment && { missingExperiment: experiment.missing }),
     };
     const stored = { ...manifest, checks: manifest.checks.map(({ messages, ...check }) => check) };
     await this.#addText(ARCHIVE_FILES.manifest, [JSON.stringify(stored, null, 1), '\n']);

@@ -57,7 +57,7 @@ export interface RedactedArchiveTarget extends ArchiveTarget {
 /** Like `writeArchive`, but replaces record contents with tokens, and omits the packet capture and a lesson's results. */
 export async function writeRedactedArchive(
   target: RedactedArchiveTarget,
-  { snapshot, selection, scope, history, story, noteCount, checks, writtenBy }: ArchiveContents,
+  { snapshot, selection, scope, history, story, noteCount, experiment, checks, writtenBy }: ArchiveContents,
 ): Promise<WrittenArchive> {
   const redactor = new Redactor(target.codecs, target.random);
   const directory = target.createTempDirectory();
@@ -83,6 +83,7 @@ export async function writeRedactedArchive(
       noteCount,
       scope,
       scenario: null,
+      experiment: experiment && ('missing' in experiment ? experiment : { missing: 'redacted' }),
       checks: [{ check: 'redacted', outcome: 'note', params: {} }, ...redactChecks(checks)],
       writtenBy,
     });

@@ -8,6 +8,7 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventRedactor } from '#core/events/event-fields.ts';
 import { EVENT_BODY } from '#core/events/events.ts';
 import { SENT_BATCH, type SentBatch } from '#core/events/sent-batch.ts';
+import type { RecordTopic } from '#core/lab-api/views/lab-views.ts';
 import { findPinPosition, type RecordPin } from '#core/lab-api/views/story-views.ts';
 import { decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
@@ -57,6 +58,15 @@ export async function omitDeletedContents(
       return frame && eraser.frames.has(number) ? { ...frame, hasDeletedRecords: true } : frame;
     },
   };
+}
+
+/** Returns true if DeleteRecords can have removed records that a pattern or a list has sent to a topic since a position. */
+export function isDeletedSince(
+  { deletions }: SnapshotHistory,
+  { name, hasDeletedRecords = false }: Pick<RecordTopic, 'name' | 'hasDeletedRecords'>,
+  seq: number,
+): boolean {
+  return hasDeletedRecords || deletions.some((each) => each.topic === name && each.seq >= seq);
 }
 
 /** Returns the pins of the records that were deleted, or had already left their log when the history began. */
@@ -173,9 +183,7 @@ class ContentEraser {
       case 'process.configured': {
         if (this.#topics.has(data.consumer?.topic ?? '')) this.#readers.add(data.process);
         const topics = data.recordTopics?.map(({ name }) => name) ?? [data.topic];
-        const isDeletedLater = this.#history.deletions.some(
-          (each) => topics.includes(each.topic) && each.seq >= seq,
-        );
+        const isDeletedLater = topics.some((name) => isDeletedSince(this.#history, { name }, seq));
         return isDeletedLater || hasDeletedTemplate(event) ? { ...event, data: omitContents(data) } : event;
       }
       case 'process.output':

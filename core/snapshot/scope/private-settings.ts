@@ -1,11 +1,13 @@
 import { groupBy } from '#core/base/group-by.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { toPatternKey } from '#core/lab-api/record-template.ts';
-import type { RecordTopic } from '#core/lab-api/views/lab-views.ts';
+import type { ProducerSettings, RecordTopic } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotHistory } from '../archive/write-archive.ts';
+import { isDeletedSince } from './deleted-records.ts';
 import { omitContents } from './narrow-history.ts';
 import type { SourceTopic, TopicChoice } from './topic-choice.ts';
 
+type RecordSettings = Pick<ProducerSettings, 'template' | 'list' | 'recordTopics'>;
 type Configured = LabEvent<'process.configured'>;
 
 /**
@@ -15,24 +17,19 @@ type Configured = LabEvent<'process.configured'>;
  * - One that was replaced without being sent. The editor stores every edit, also before the user has chosen the topic.
  */
 export function omitPrivateSettings(history: SnapshotHistory, choice: TopicChoice): SnapshotHistory {
-  const { baseline, events, deletions } = history;
+  const { baseline, events } = history;
   const all = [...baseline, ...events].sort((a, b) => a.seq - b.seq);
   const withRecords = all.filter(
     (event): event is Configured =>
       event.type === 'process.configured' && event.data.recordTopics !== undefined,
   );
   const selected = new Set<SourceTopic | undefined>(choice.selected);
-  const isOmitted = ({ name, createdAtMs, hasDeletedRecords }: RecordTopic) =>
-    hasDeletedRecords ||
-    deletions.some(({ topic }) => topic === name) ||
-    !selected.has(choice.find(name, { atMs: createdAtMs }));
-  // The first topic tells a pattern from an equal one of an unrelated producer.
-  const toKey = ({ data: { template, list, recordTopics: [first] = [] } }: Configured) =>
-    JSON.stringify([list?.id ?? toPatternKey(template), first?.name, first?.createdAtMs]);
+  const isOmitted = (topic: RecordTopic) =>
+    isDeletedSince(history, topic, 0) || !selected.has(choice.find(topic.name, { atMs: topic.createdAtMs }));
   const used = findUsedSettings(all);
   const hasMoved = ({ data }: Configured) => data.recordTopics?.slice(1).some(isOmitted);
   const omitted = new Set<AnyEvent>(
-    [...groupBy(withRecords, toKey).values()]
+    [...groupBy(withRecords, ({ data }) => toRecordsKey(data)).values()]
       .filter((uses) => uses.some(hasMoved) || !uses.some((each) => used.has(each)))
       .flat(),
   );
@@ -41,6 +38,23 @@ export function omitPrivateSettings(history: SnapshotHistory, choice: TopicChoic
       ? { ...event, data: omitContents(event.data) }
       : event;
   return { ...history, baseline: baseline.map(omit), events: events.map(omit) };
+}
+
+/** Returns the topics for which any client has used the pattern or list of some settings. */
+export function listSharedTopics(
+  { baseline, events }: SnapshotHistory,
+  settings: RecordSettings,
+): readonly RecordTopic[] {
+  const key = toRecordsKey(settings);
+  const others = [...baseline, ...events].flatMap(({ type, data }) =>
+    type === 'process.configured' && toRecordsKey(data) === key ? data : [],
+  );
+  return [settings, ...others].flatMap(({ recordTopics = [] }) => recordTopics);
+}
+
+/** The first topic tells a pattern from an equal one of an unrelated producer. */
+function toRecordsKey({ template, list, recordTopics: [first] = [] }: RecordSettings): string {
+  return JSON.stringify([list?.id ?? toPatternKey(template), first?.name, first?.createdAtMs]);
 }
 
 /** Returns the settings with which a producer sent a record, and those that the producers still have. */

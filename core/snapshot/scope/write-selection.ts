@@ -9,21 +9,22 @@ import { findScope } from './find-scope.ts';
 import { narrowHistory } from './narrow-history.ts';
 import { narrowLogs } from './narrow-logs.ts';
 import { omitPrivateSettings } from './private-settings.ts';
-import { type ListSource, selectLists } from './select-lists.ts';
+import { type SandboxSource, selectSandbox } from './select-lists.ts';
 
 /** A captured source, and what the user selected from it. */
 interface SelectedContents
-  extends Omit<ArchiveContents, 'selection' | 'scope' | 'lists'>,
+  extends Omit<ArchiveContents, 'selection' | 'scope' | 'lists' | 'experiment'>,
     Pick<ScannedLogs, 'scanLog'> {
   readonly selected: ResolvedSelection;
   readonly redact: boolean;
-  readonly listSource?: ListSource | undefined;
+  /** Absent if the source cannot have an experiment or lists. */
+  readonly sandbox?: SandboxSource | undefined;
 }
 
 /** Writes a log snapshot with only the selected contents. Every source is exported through it. Throws the errors of `writeArchive`. */
 export async function writeSelection(
   target: RedactedArchiveTarget,
-  { selected, redact, scanLog, listSource, ...contents }: SelectedContents,
+  { selected, redact, scanLog, sandbox, ...contents }: SelectedContents,
 ): Promise<WrittenArchive> {
   const { disk, task, codecs, random } = target;
   const { selection, choice } = selected;
@@ -47,7 +48,7 @@ export async function writeSelection(
       selection,
       scope,
       history,
-      lists: listSource && selectLists(listSource, selected, contents.history, scope),
+      ...(sandbox && (await selectSandbox(sandbox, selected, contents.history, scope))),
       snapshot,
       checks: [...selected.checks, ...checks],
     });

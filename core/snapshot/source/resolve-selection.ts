@@ -21,7 +21,7 @@ export interface NameSelection {
   readonly topics: readonly string[];
   readonly transactionalIds: readonly string[];
   /** Set for a recipe or the demo. Before its start, the same names belonged to other topics and transactional IDs. */
-  readonly start?: Pick<RecordedRun, 'sinceSeq' | 'startedAtMs'> | undefined;
+  readonly start?: Pick<RecordedRun, 'sinceSeq' | 'startedAtMs' | 'endSeq'> | undefined;
   /** Set for the sandbox. Returns true for an event of one of its clients, all of whose names are selected. */
   readonly ownsEvent?: ((event: AnyEvent) => boolean) | undefined;
 }

@@ -183,6 +183,8 @@ export const snapshotsEn = {
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}{omitted, plural, =0 {} one { (1 note left out)} other { (# notes left out)}}{hasDescription, select, true {, a description} other {}}',
   'export.unsentRecords':
     'The file also includes {count, plural, one {# record} other {# records}} of your lists that {count, plural, one {has} other {have}} not been sent.',
+  'export.experiment':
+    '{state, select, whole {This file can be run again, because it includes your sandbox steps.} partial {This file can be run again, without the steps that involve data it leaves out.} redacted {A redacted file cannot be run again.} unexported {This file cannot be run again, because its steps need data that it leaves out.} older {This file cannot be run again, because the original has no sandbox steps.} tooLarge {This file cannot be run again, because the experiment is too large.} other {This file cannot be run again, because a step or a list is not valid.}}',
   'export.rewound':
     'You are viewing an earlier moment, but the file also includes everything that has happened since then.',
   'export.wholeRun': 'The file also includes the steps that come after the step that you are viewing.',

@@ -129,12 +129,15 @@ export async function readLogs(lab: Lab): Promise<readonly string[]> {
 }
 
 /** Starts an empty lab on simulated time that plays another's experiment. `play` plays to the end, with a pause before each step. */
-export async function startRerun(original: SimLab, options: Partial<RerunOptions> = {}) {
+export async function startRerun(
+  original: SimLab,
+  { source, ...options }: Partial<RerunOptions & { readonly source: string }> = {},
+) {
   const { lab } = original;
   const task = new Task({ clock: lab.clock });
   const defaults = { title: '', unticked: [], settings: [], firstStop: 1 };
   const plan = await original.settle(
-    planRerun(lab, await lab.getSource({}), { ...defaults, ...options }, task),
+    planRerun(lab, await lab.getSource({ source }), { ...defaults, ...options }, task),
   );
   const sim = await SimLab.start(plan.experiment.brokerCount);
   sim.lab.cluster.control?.setTransactionVersion(plan.transactionVersion);

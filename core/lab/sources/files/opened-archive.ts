@@ -1,11 +1,18 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import type { MissingReason } from '#core/lab-api/experiment/experiment.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import type { Story } from '#core/lab-api/views/story-views.ts';
 import { ARCHIVE_FILES, toListEntry } from '#core/snapshot/archive/entries.ts';
 import { readListFile } from '#core/snapshot/archive/list-file.ts';
 import type { VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
+import {
+  type LoadedExperiment,
+  loadLists,
+  readExperimentFile,
+} from '#core/snapshot/archive/stored-experiment.ts';
 import { readTimeline } from '#core/snapshot/archive/timeline.ts';
 import { extractFrames } from '#core/snapshot/capture/packet-capture.ts';
 import type { Recording } from '../recording.ts';
@@ -20,6 +27,8 @@ export class OpenedArchive {
   /** The stored story, or null if there is no valid one. */
   readonly story: Story | null;
   readonly #disk: Disk;
+  readonly #missingExperiment: MissingReason;
+  #experiment: LoadedExperiment | undefined;
 
   constructor(
     disk: Disk,
@@ -31,6 +40,7 @@ export class OpenedArchive {
     { manifest, statusCounts, checks, corruptions, scenario, story }: VerifiedArchive,
   ) {
     this.#disk = disk;
+    this.#missingExperiment = manifest.missingExperiment ?? 'older';
     this.folder = folder;
     this.story = story;
     this.path = disk.realPath(path);
@@ -57,6 +67,19 @@ export class OpenedArchive {
   /** Returns the records of a list whose ID has been validated. See `readListFile`. */
   readList(id: string, task: YieldingTask): ReturnType<typeof readListFile> {
     return readListFile(this.#disk, `${this.folder}/${toListEntry(id)}`, task);
+  }
+
+  /** Returns the experiment, which is validated with its lists at the first call. */
+  async readExperiment(task: YieldingTask): Promise<LoadedExperiment> {
+    this.#experiment ??= await loadLists(
+      readExperimentFile(this.#disk, this.folder) ?? { missing: this.#missingExperiment },
+      ({ id }) =>
+        this.readList(id, task).catch((error: unknown) => {
+          if (error instanceof LabError) return [];
+          throw error;
+        }),
+    );
+    return this.#experiment;
   }
 
   /** Returns the recorded events and requests, or null if the archive contains no timeline. */

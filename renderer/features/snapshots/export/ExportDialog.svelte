@@ -159,6 +159,14 @@
       {#if plan?.unsentRecordCount && format === 'fence' && !snapshots.isRedacted}
         <b>{t('export.unsentRecords', { count: plan.unsentRecordCount })}</b>
       {/if}
+      {#if plan && format === 'fence' && plan.experiment !== 'empty' && plan.experiment !== 'remote'}
+        {@const isIncluded = plan.experiment === 'whole' || plan.experiment === 'partial'}
+        <p class="description">
+          {t('export.experiment', {
+            state: isIncluded && snapshots.isRedacted ? 'redacted' : plan.experiment,
+          })}
+        </p>
+      {/if}
       {#if cursor.isPast}
         <b>{t(source.isLive ? 'export.rewound' : 'export.wholeRun')}</b>
       {/if}

@@ -1,0 +1,77 @@
+/** Writes and reads `experiment.json`. It is parsed only on request, so a file whose experiment is unusable still opens. */
+import * as v from 'valibot';
+import type { Disk } from '#core/base/disk.ts';
+import { NewerRevisionError, StoredFormat } from '#core/base/stored-format.ts';
+import { isWithinLimits } from '#core/lab-api/experiment/check-limits.ts';
+import {
+  EXPERIMENT,
+  EXPERIMENT_LIMITS,
+  type Experiment,
+  type ExperimentView,
+  type MissingReason,
+} from '#core/lab-api/experiment/experiment.ts';
+import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
+import { type ListSetting, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
+import { countRecordBytes, LIST_BYTES_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
+import { ARCHIVE_FILES } from './entries.ts';
+import { countJsonValues, tryParseJson } from './text-entry.ts';
+
+const FORMAT = new StoredFormat();
+const FILE_BYTES_MAX = 8 * 1024 * 1024;
+/** The limit of all lists together, which the player keeps in memory. */
+const LISTS_BYTES_MAX = 4 * LIST_BYTES_MAX;
+
+/** An experiment with its lists by ID, or why there is none. */
+export type LoadedExperiment =
+  | { readonly experiment: Experiment; readonly lists: ReadonlyMap<string, readonly ListRecord[]> }
+  | { readonly missing: MissingReason };
+
+/** Returns the contents of the entry. */
+export function formatExperiment(experiment: Experiment): string {
+  return `${JSON.stringify({ revision: FORMAT.revision, ...experiment })}\n`;
+}
+
+/** Returns the experiment of the snapshot extracted to `folder`, or undefined if it has no such entry. */
+export function readExperimentFile(disk: Disk, folder: string): ExperimentView | undefined {
+  const path = `${folder}/${ARCHIVE_FILES.experiment}`;
+  const stat = disk.stat(path);
+  if (!stat?.isFile) return undefined;
+  return stat.size > FILE_BYTES_MAX ? { missing: 'tooLarge' } : parseExperiment(disk.readFile(path));
+}
+
+/** Validates the contents of the entry, beginning with the cheapest checks. */
+export function parseExperiment(bytes: Buffer): ExperimentView {
+  if (bytes.length > FILE_BYTES_MAX || countJsonValues(bytes) === Infinity) return { missing: 'tooLarge' };
+  try {
+    const stored = FORMAT.upgrade(ARCHIVE_FILES.experiment, tryParseJson(bytes));
+    const steps = stored?.['steps'];
+    if (Array.isArray(steps) && steps.length > EXPERIMENT_LIMITS.steps) return { missing: 'tooLarge' };
+    const { success, output } = v.safeParse(EXPERIMENT, stored, { abortEarly: true });
+    if (!success) return { missing: 'invalid' };
+    if (output.steps.length === 0) return { missing: 'empty' };
+    return isWithinLimits(output) ? { experiment: output } : { missing: 'tooLarge' };
+  } catch (error) {
+    if (error instanceof NewerRevisionError) return { missing: 'invalid' };
+    throw error;
+  }
+}
+
+/** Adds the lists that an experiment's steps use. Each must be whole, and name only the topics that its step declares. */
+export async function loadLists(
+  view: ExperimentView,
+  readList: (list: ListSetting) => Promise<readonly (ListRecord | null)[]>,
+): Promise<LoadedExperiment> {
+  if ('missing' in view) return view;
+  const lists = new Map<string, readonly ListRecord[]>();
+  let bytes = 0;
+  for (const list of view.experiment.steps.flatMap((step) => findStepList(step) ?? [])) {
+    const known = lists.get(list.id);
+    const records = known ?? (await readList(list)).filter((record) => record !== null);
+    const isDeclared = listRecordTopics(records).every((topic) => list.topics.includes(topic));
+    if (records.length !== list.count || !isDeclared) return { missing: 'invalid' };
+    for (const record of known ? [] : records) bytes += countRecordBytes(record);
+    if (bytes > LISTS_BYTES_MAX) return { missing: 'tooLarge' };
+    lists.set(list.id, records);
+  }
+  return { ...view, lists };
+}

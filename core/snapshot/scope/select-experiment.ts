@@ -1,0 +1,249 @@
+/**
+ * Decides which steps of an experiment an export may have. A client is kept or left out with all its steps, because a part of them could
+ * not be played. It is left out if it used a topic that is not exported, or if its pattern or list can have a deleted record.
+ */
+import { omitSecrets } from '#core/events/client-fields.ts';
+import type {
+  Experiment,
+  ExperimentStep,
+  ExperimentView,
+  Omission,
+} from '#core/lab-api/experiment/experiment.ts';
+import { listActors } from '#core/lab-api/experiment/experiment-clients.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { formatExperiment, parseExperiment } from '../archive/stored-experiment.ts';
+import type { SnapshotHistory } from '../archive/write-archive.ts';
+import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts';
+import { isDeletedSince } from './deleted-records.ts';
+import { listNames, type NameScope } from './names.ts';
+import { listSharedTopics } from './private-settings.ts';
+import { type TracedClient, type TracedStep, traceClients, type UsedTopic } from './trace-clients.ts';
+
+/** An export. `history` is the source's, before the scope is applied. */
+interface Export extends ResolvedSelection {
+  readonly history: SnapshotHistory;
+  readonly scope: NameScope | null | undefined;
+}
+
+/** Returns the part of a source's experiment that an export has, exactly as a reader of the file gets it. */
+export function selectExperiment(
+  view: ExperimentView,
+  selected: ResolvedSelection,
+  history: SnapshotHistory | null,
+  scope: NameScope | null | undefined,
+): ExperimentView {
+  if ('missing' in view) return view;
+  const { selection } = selected;
+  if (history === null || !hasPart(selection, 'logs') || !hasPart(selection, 'timeline'))
+    return { missing: 'unexported' };
+  const experiment = new StepSelector(view.experiment, { ...selected, history, scope }).select();
+  const { steps, omissions } = experiment;
+  if (steps.some(({ atMs }) => atMs < (selection.fromMs ?? 0))) return { missing: 'unexported' };
+  if (!steps.some(({ started }) => started.length > 0) && omissions.includes('unexported'))
+    return { missing: 'unexported' };
+  if (steps.length === 0 && omissions.includes('laterSteps')) return { missing: 'tooLarge' };
+  return parseExperiment(Buffer.from(formatExperiment(experiment)));
+}
+
+class StepSelector {
+  readonly #experiment: Experiment;
+  readonly #export: Export;
+  readonly #traced: readonly TracedStep[];
+  readonly #sinceSeq: number;
+  readonly #dropped = new Set<TracedClient>();
+  readonly #droppedRules = new Set<string>();
+  readonly #kept: ExperimentStep[] = [];
+
+  constructor(experiment: Experiment, exported: Export) {
+    this.#experiment = experiment;
+    this.#export = exported;
+    this.#traced = traceClients(experiment.steps);
+    this.#sinceSeq = exported.filter?.start?.sinceSeq ?? 0;
+    for (const client of new Set(this.#traced.flatMap(({ clients }) => [...clients.values()])))
+      if (this.#isPrivate(client)) this.#drop(client);
+  }
+
+  select(): Experiment {
+    const { selection, filter } = this.#export;
+    const isOwn = (step: ExperimentStep) => this.#listTopics(step).some((topic) => this.#isSelected(topic));
+    const { steps: all } = this.#experiment;
+    // The steps around those of a recipe belong to other runs.
+    const { endSeq = Infinity } = filter?.start ?? {};
+    const last = all.findLastIndex((step) => step.seq < endSeq || isOwn(step));
+    let { transactionVersion } = this.#experiment;
+    let isPartial = false;
+    for (const [index, traced] of this.#traced.slice(0, last + 1).entries()) {
+      const { step } = traced;
+      if (step.seq < this.#sinceSeq) {
+        if (step.call === 'lab.setTransactionVersion') ({ transactionVersion } = step.input);
+        continue;
+      }
+      const narrowed = this.#narrow(traced, all[index + 1]?.seq ?? Infinity);
+      const isLate = step.atMs > (selection.toMs ?? Infinity);
+      const isKept = !isLate && this.#isKept(traced, narrowed);
+      if (isKept) this.#kept.push(narrowed);
+      const isWhole = isKept && narrowed.started.length === step.started.length;
+      isPartial ||= !isWhole && (!filter?.start || isOwn(step));
+      // What follows depends on a step that is left out, so it would have other outcomes.
+      const { records, errors, fenced } = narrowed.outcome;
+      if (!isKept && [...records.filter((row) => !row.isUncounted), ...errors, ...fenced].length > 0) {
+        isPartial = true;
+        break;
+      }
+    }
+    const steps = this.#kept.filter(
+      ({ call, input }) =>
+        call !== 'producers.setRecords' || (input.records ?? input.count ?? input.perSecond),
+    );
+    const isRelevant = (omission: Omission) =>
+      (omission !== 'earlierData' || steps.some(({ origin }) => origin === 'earlier')) &&
+      (omission !== 'autoSend' ||
+        steps.some(({ outcome }) => outcome.records.some((row) => row.isUncounted)));
+    const omissions = new Set(
+      this.#experiment.omissions.filter((each) => !filter?.start || isRelevant(each)),
+    );
+    if (isPartial) omissions.add('unexported');
+    return { ...this.#experiment, transactionVersion, steps, omissions: [...omissions] };
+  }
+
+  #listTopics({ topics, seq }: ExperimentStep): readonly UsedTopic[] {
+    return topics.map((topic) => ({ ...topic, seq }));
+  }
+
+  #isSelected({ name, createdAtMs, seq }: UsedTopic): boolean {
+    const { choice, filter } = this.#export;
+    const topic = choice.find(name, createdAtMs > 0 ? { atMs: createdAtMs } : { seq });
+    // The topic was never created.
+    if (topic === undefined) return filter === null || filter.ownsEvent !== undefined;
+    // A step that names a topic after its deletion can also belong to the next one.
+    const isAmbiguous = createdAtMs === 0 && (topic.deletedSeq ?? Infinity) <= seq && choice.isShared(name);
+    return choice.selected.includes(topic) && !isAmbiguous;
+  }
+
+  #isPrivate({ start, topics, records }: TracedClient): boolean {
+    const { history } = this.#export;
+    // A client of an earlier visit has topics that no step names.
+    const restored = start.call === 'clients.restore' ? start.input.settings : undefined;
+    const earlier = restored
+      ? [...(restored.launchTopics ?? []), ...listSharedTopics(history, restored)]
+      : [];
+    const all = [...topics, ...earlier.map((topic) => ({ ...topic, seq: 0 }))];
+    const hasDeleted = ({ seq, hasContents, isNeeded }: (typeof records)[number]) =>
+      hasContents && isNeeded && all.some((topic) => isDeletedSince(history, topic, restored ? 0 : seq));
+    return (
+      start.seq < this.#sinceSeq || !all.every((topic) => this.#isSelected(topic)) || records.some(hasDeleted)
+    );
+  }
+
+  /** Also drops the clients that shared its records. */
+  #drop(client: TracedClient): void {
+    if (this.#dropped.has(client)) return;
+    this.#dropped.add(client);
+    for (const { holders } of client.records) for (const holder of holders) this.#drop(holder);
+  }
+
+  #hasClient({ clients }: TracedStep, letter: string): boolean {
+    const client = clients.get(letter);
+    return client !== undefined && !this.#dropped.has(client);
+  }
+
+  #isKept(traced: TracedStep, step: ExperimentStep): boolean {
+    const { call, input, topics } = step;
+    if (call === 'sandbox.load') return topics.length > 0;
+    if (call === 'sandbox.unload') return input.processes.length > 0;
+    if (![...listActors(step), ...traced.step.started].every((letter) => this.#hasClient(traced, letter)))
+      return false;
+    if (topics.length < traced.step.topics.length) return false;
+    if (call === 'faults.add' || call === 'faults.remove') return this.#isRuleKept(step);
+    // A client that is left out can have created the topic.
+    return (
+      !/^topics\.(?!create)/.test(call) ||
+      topics.every(({ name }) => this.#kept.some((each) => each.topics.some((topic) => topic.name === name)))
+    );
+  }
+
+  /** A rule that has only met other clients would meet the exported ones instead. */
+  #isRuleKept({
+    call,
+    input,
+    seq,
+  }: ExperimentStep & { readonly call: `faults.${'add' | 'remove'}` }): boolean {
+    const { scope, history } = this.#export;
+    if (!scope) return true;
+    const key = JSON.stringify(input);
+    if (call === 'faults.add') {
+      const added = history.events.find((event) => event.seq > seq && event.type === 'fault.added');
+      const met = history.events.flatMap(({ type, data }) =>
+        type === 'fault.applied' && added?.type === 'fault.added' && data.id === added.data.id
+          ? scope.allows(['clientId', data.clientId ?? ''])
+          : [],
+      );
+      this.#droppedRules[met.length > 0 && !met.includes(true) ? 'add' : 'delete'](key);
+    }
+    return !this.#droppedRules.has(key) && listNames(input.rule.match).every(scope.allows);
+  }
+
+  /** Removes what a step has of other clients and topics. It lasts until `endSeq`. */
+  #narrow(traced: TracedStep, endSeq: number): ExperimentStep {
+    const { history, choice } = this.#export;
+    const { step, clients } = traced;
+    const has = (letter: string) => this.#hasClient(traced, letter);
+    const isOwn = ({ process }: { readonly process: string }) => has(process);
+    const topics = step.topics.filter((topic) => this.#isSelected({ ...topic, seq: step.seq }));
+    const records = step.outcome.records
+      .filter((row) => isOwn(row) && clients.get(row.process)?.topics.some(({ name }) => name === row.topic))
+      .map((row) => {
+        // A transaction can end, and so repeat a label, after its records were deleted.
+        const isDeleted = isDeletedSince(
+          history,
+          { name: row.topic },
+          clients.get(row.process)?.start.seq ?? 0,
+        );
+        return isDeleted || choice.isNamesake(row.topic, { seq: endSeq }) ? { ...row, labels: [] } : row;
+      });
+    return {
+      ...step,
+      input: narrowInput(traced, has, (topic) => topics.some(({ name }) => name === topic)),
+      topics,
+      started: step.started.filter(has),
+      waiting: step.waiting.filter(isOwn),
+      outcome: {
+        records,
+        errors: step.outcome.errors.filter(isOwn),
+        fenced: step.outcome.fenced.filter(has),
+      },
+    } as ExperimentStep;
+  }
+}
+
+/** Also removes credentials, and each pattern or list that was replaced without being sent. */
+function narrowInput(
+  { step: { call, input, started }, given }: TracedStep,
+  hasClient: (letter: string) => boolean,
+  hasTopic: (topic: string) => boolean,
+): ExperimentStep['input'] {
+  const isNeeded = (letter = '') => given.get(letter)?.isNeeded || given.get(letter)?.hasContents === false;
+  const narrow = <Settings extends ProducerSettings>(settings: Settings, index = 0): Settings => ({
+    ...settings,
+    config: omitSecrets(settings.config),
+    ...(!isNeeded(started[index]) && { template: undefined, list: undefined, recordTopics: undefined }),
+  });
+  switch (call) {
+    case 'producers.start':
+      return narrow(input);
+    case 'producers.configure':
+    case 'clients.restore':
+      return { ...input, settings: narrow(input.settings) };
+    case 'producers.setRecords':
+      return isNeeded(input.process) ? input : { ...input, records: undefined };
+    case 'sandbox.unload':
+      return { processes: input.processes.filter(hasClient) };
+    case 'sandbox.load':
+      return {
+        topics: input.topics.filter(({ name }) => hasTopic(name)),
+        producers: input.producers.map(narrow).filter((_, index) => hasClient(started[index] ?? '')),
+      };
+    default:
+      return input;
+  }
+}

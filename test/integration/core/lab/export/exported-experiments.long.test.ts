@@ -1,0 +1,304 @@
+/** A log snapshot has the part of its experiment that its selection allows, and that part can be played. */
+import { join } from 'pathe';
+import { assert, describe, expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import { EXPERIMENT_LIMITS, type Experiment } from '#core/lab-api/experiment/experiment.ts';
+import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
+import { deleteRecords } from '../../../../support/lab/delete-records.ts';
+import { formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
+import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { setList } from '../../../../support/lab/set-list.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+import { RecipeUser } from '../../../../support/recipes/recipe-user.ts';
+import { type Entries, readEntries, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../../support/system/files.ts';
+
+const ENTRY = 'experiment.json';
+const NOTE = 'Leave the parcel with the neighbour if nobody opens the door. '.repeat(2);
+const toOrder = (id: string) => ({
+  key: id,
+  value: JSON.stringify({ note: NOTE, id, footer: NOTE }),
+  headers: [],
+});
+const toOrders = (prefix: string, length: number) =>
+  Array.from({ length }, (_, n) => toOrder(`${prefix}-${n}`));
+
+async function start(savesInBackground = false) {
+  const driver = new ReplayLab(await SimLab.start(1, { savesInBackground }));
+  const lab = new StepLab(driver.sim);
+  const add = async (topic: string, settings: Partial<InputOf<'producers.start'>> = {}) => {
+    const all = { ...DEFAULT_SETTINGS, topic, transactionalId: `${topic}-svc`, ...settings };
+    const { id } = await driver.call('producers.start', all);
+    await lab.think(1000);
+    return id;
+  };
+  const commit = async (process: string) => {
+    await lab.press('producers.send', { process });
+    await lab.press('producers.commit', { process });
+  };
+  return { driver, lab, add, commit };
+}
+
+async function read(driver: ReplayLab, path: string) {
+  const opened = await driver.open(path);
+  const view = await driver.calls['experiments.read'](opened);
+  await driver.calls['opened.close']({ id: opened.source });
+  return view;
+}
+
+/** Plays a file's experiment, expects the same outcomes, and returns it. */
+async function expectToRepeat(driver: ReplayLab, path: string): Promise<Experiment> {
+  const { play, player } = await startRerun(driver.sim, await driver.open(path));
+  const view = await play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  return player.plan.experiment;
+}
+
+async function readText(path: string): Promise<string> {
+  return [...(await readEntries(path)).values()].join('\n');
+}
+
+test('keeps the steps and every list that they sent from, also in an export of the file', async () => {
+  const { driver, add, commit } = await start();
+  const process = await add('orders', { config: { 'ssl.key.password': 'hunter2' } });
+  await setList(driver.call, process, toOrders('DRAFT', 4));
+  await commit(await add('refunds'));
+  for (const prefix of ['FIRST', 'SECOND']) {
+    await setList(driver.call, process, toOrders(prefix, 5));
+    await commit(process);
+    await commit(process);
+  }
+  expect(await driver.call('snapshots.plan', EVERYTHING)).toMatchObject({
+    experiment: 'whole',
+    unsentRecordCount: 6,
+  });
+  const path = await driver.export();
+  const text = await readText(path);
+  expect(text).toContain('fencepost rerun');
+  expect(text).not.toMatch(/DRAFT|hunter2/);
+  const experiment = await expectToRepeat(driver, path);
+  expect(experiment.omissions).toEqual([]);
+  const opened = await driver.open(path);
+  expect(await read(driver, await driver.export(opened))).toEqual({ experiment });
+  expect(await driver.call('snapshots.plan', { ...EVERYTHING, ...opened })).toMatchObject({
+    unsentRecordCount: 6,
+  });
+});
+
+test('records why a file has no experiment', async () => {
+  const { driver, add, commit } = await start();
+  expect(await read(driver, await driver.export())).toEqual({ missing: 'empty' });
+  await commit(await add('orders'));
+  const older = fixturePath('releases/0.9.0/snapshot.fence');
+  expect(await read(driver, older)).toEqual({ missing: 'older' });
+  for (const [input, missing] of [
+    [{ redact: true }, 'redacted'],
+    [{ parts: ['logs'] }, 'unexported'],
+    [{ parts: ['timeline'] }, 'unexported'],
+    [{ fromMs: driver.sim.lab.clock.nowMs() - 500 }, 'unexported'],
+    [await driver.open(older), 'older'],
+  ] as const) {
+    const path = await driver.export(input);
+    expect(await read(driver, path)).toEqual({ missing });
+    expect(await readText(path)).not.toContain(ENTRY);
+  }
+});
+
+test('leaves out the clients of an unticked topic, with their faults and their part in other steps', async () => {
+  const { driver, lab, add, commit } = await start();
+  const secret = await add('secret', { template: toOrder('secret-{n}') });
+  const own = await add('orders', { template: toOrder('ORD-{n}') });
+  const action = { kind: 'error', error: 'NOT_ENOUGH_REPLICAS' } as const;
+  await lab.press('faults.add', { match: { api: 'Produce' }, action });
+  await lab.press('producers.send', { process: secret });
+  await lab.press('faults.add', { match: { transactionalId: 'secret-svc', api: 'InitProducerId' }, action });
+  await lab.press('producers.send', { process: own });
+  await lab.press('producers.startSecondInstance', { process: own });
+  await lab.think(1000);
+  await commit('C');
+  await lab.press('sandbox.unload', { processes: [secret, own] });
+  const selection = { topics: ['orders'], includesDeleted: false };
+  expect(await driver.call('snapshots.plan', { ...EVERYTHING, ...selection })).toMatchObject({
+    experiment: 'partial',
+  });
+  const path = await driver.export(selection);
+  expect(await readText(path)).not.toContain('secret');
+  const { steps, omissions } = await expectToRepeat(driver, path);
+  expect(omissions).toEqual(['unexported']);
+  expect(steps.flatMap(({ started }) => started)).toEqual(['B', 'C']);
+  expect(steps.at(-1)?.input).toEqual({ processes: ['B'] });
+});
+
+test('ends before a step that is left out but affects the others', async () => {
+  const { driver, lab, add, commit } = await start();
+  const own = await add('orders');
+  await commit(own);
+  await add('secret', { transactionalId: 'orders-svc' });
+  await lab.press('producers.send', { process: own });
+  const { steps } = await expectToRepeat(driver, await driver.export({ topics: ['orders'] }));
+  expect(steps.map(({ call }) => call)).toEqual(['producers.start', 'producers.send', 'producers.commit']);
+});
+
+test('has no pattern, list or label of a deleted record', async () => {
+  const { driver, lab, add, commit } = await start();
+  await lab.press('topics.create', { topic: 'orders', partitions: 1 });
+  await commit(await add('orders', { template: toOrder('GONE-{n}') }));
+  const listed = await add('orders', { transactionalId: 'listed' });
+  await setList(driver.call, listed, toOrders('GONE', 2));
+  await commit(listed);
+  await commit(await add('orders', { transactionalId: 'plain' }));
+  await driver.sim.settle(deleteRecords(driver.sim.lab, 'orders', [6]));
+  await commit(await add('orders', { transactionalId: 'later', template: toOrder('ORD-{n}') }));
+  const path = await driver.export();
+  expect(await readText(path)).not.toMatch(/GONE|"C-1"/);
+  const { steps } = await expectToRepeat(driver, path);
+  expect(steps.flatMap(({ started }) => started)).toEqual(['C', 'D']);
+});
+
+test('gives each recipe its own steps and transaction version', async () => {
+  const { driver, lab } = await start();
+  const recipes = RECIPES.filter(({ isTransactional }) => isTransactional).slice(0, 3);
+  for (const [index, recipe] of recipes.entries()) {
+    await lab.press('lab.setTransactionVersion', { transactionVersion: index === 1 ? 1 : 2 });
+    const user = await RecipeUser.start(lab, recipe);
+    await user.pressNext();
+    await lab.think(1000);
+    await user.leave();
+  }
+  const run = requireNonNull(driver.sim.lab.recipes[1], 'a recipe');
+  const experiment = await expectToRepeat(driver, await driver.export({ run, topics: run.topics }));
+  expect(experiment).toMatchObject({ transactionVersion: 1, omissions: [] });
+  expect(experiment.steps[0]?.call).toBe('sandbox.load');
+  expect(experiment.steps.map(({ call }) => call)).not.toContain('lab.setTransactionVersion');
+  expect(new Set(experiment.steps.flatMap(({ topics }) => topics.map(({ name }) => name)))).toEqual(
+    new Set(run.topics),
+  );
+});
+
+test.each(['quit', 'kill'])(
+  'keeps a visit that replaced its topic and its list runnable after a %s',
+  async (ending) => {
+    const { driver, lab, add, commit } = await start(true);
+    const { sim } = driver;
+    for (const prefix of ['FIRST', 'SECOND']) {
+      const process = await add('orders');
+      await setList(driver.call, process, toOrders(prefix, 3));
+      await commit(process);
+      if (prefix === 'FIRST') await lab.press('topics.delete', { topic: 'orders' });
+    }
+    const { length } = sim.lab.recorder.read().steps;
+    let next = driver;
+    if (ending === 'quit') await driver.relaunch();
+    else {
+      await sim.settleExport(
+        requireNonNull(sim.lab.savedRuns, 'saved runs').saveInBackground(new AbortController().signal),
+      );
+      const directory = createTestDirectory({ prefersMemory: true });
+      copyRecursively(sim.lab.directory, directory, (name) => !name.includes('.lock'));
+      next = new ReplayLab(await SimLab.start(1, { directory }));
+    }
+    const { runs } = await next.calls['snapshots.listSavedRuns'](null);
+    const path = runs[0]?.path ?? '';
+    const { steps, omissions } = await expectToRepeat(next, path);
+    expect([steps.length, omissions]).toEqual([length, []]);
+    const narrowed = await next.export({ ...(await next.open(path)), includesDeleted: false });
+    expect(await readText(narrowed)).not.toContain('FIRST');
+    expect((await expectToRepeat(next, narrowed)).omissions).toEqual(['unexported']);
+  },
+);
+
+test('has room for the largest number of ordinary steps, and writes none that a reader would reject', async () => {
+  const { driver, add } = await start();
+  const process = await add('orders', { transactionalId: null });
+  const press = (name: 'producers.send' | 'producers.flush') => driver.call(name, { process });
+  for (let n = 0; n < EXPERIMENT_LIMITS.steps / 3; n++) {
+    await driver.call('producers.setRecords', { process, records: { template: toOrder(`ORD-${n}`) } });
+    await press('producers.send');
+    await press('producers.flush');
+  }
+  const view = await read(driver, await driver.export());
+  assert('experiment' in view);
+  expect(view.experiment.steps.length).toBeGreaterThan(EXPERIMENT_LIMITS.steps - 5);
+
+  const large = await start();
+  for (const topic of ['a', 'b']) await large.add(topic);
+  const headers = Array.from({ length: 70 }, () => ({ key: 'trace', value: 'x'.repeat(65_000) }));
+  for (const id of ['A', 'B'])
+    await large.lab.press('producers.setRecords', {
+      process: id,
+      records: { template: { ...toOrder(id), headers } },
+    });
+  const entries = await readEntries(await large.driver.export());
+  expect(JSON.parse(String(entries.get('pack.json'))).missingExperiment).toBe('tooLarge');
+  expect(entries.has(ENTRY)).toBe(false);
+});
+
+describe('an edited file', () => {
+  const replace = (from: string | RegExp, to: string) => (entries: Entries) =>
+    entries.set(ENTRY, Buffer.from(String(entries.get(ENTRY)).replace(from, to)));
+  const append = (count: number, call: string, input: object) => (entries: Entries) => {
+    const { steps, ...rest } = JSON.parse(String(entries.get(ENTRY)));
+    const added = Array(count).fill({ ...steps[0], started: [], call, input });
+    entries.set(ENTRY, Buffer.from(JSON.stringify({ ...rest, steps: [...steps, ...added] })));
+  };
+  const editList = (edit: (text: string) => string | undefined) => (entries: Entries) => {
+    const name = [...entries.keys()].find((each) => each.startsWith('records/')) ?? '';
+    const text = edit(String(entries.get(name)));
+    if (text === undefined) entries.delete(name);
+    else entries.set(name, Buffer.from(text));
+  };
+  const withSteps = (text: string) => replace('"steps":[', `"steps":[${text}`);
+  const EDITS = {
+    invalid: {
+      'an unknown action': replace('producers.send', 'verify.start'),
+      'a property of every object as an action': replace('producers.send', '__proto__'),
+      'steps that are only inherited': replace(/^.*$/s, '{"__proto__":$&}'),
+      'a path as a topic': replace(/"orders"/g, '"../../orders"'),
+      'a path as a list': replace(/"id":"\w+"/, '"id":"../pack.json"'),
+      'a later revision': replace('"revision":1', '"revision":2'),
+      'a truncated entry': replace(/.{9}$/s, ''),
+      'a missing list': editList(() => undefined),
+      'a short list': editList((text) => text.replace(/.*\n/, '')),
+      'a list with a gap': editList((text) => text.replace(/.*\n/, 'null\n')),
+      'a corrupt list': editList((text) => text.slice(1)),
+      'a list with an undeclared topic': editList((text) => text.replace('{', '{"topic":"other",')),
+    },
+    tooLarge: {
+      'a million steps': withSteps('{"call":"broker.stop"},'.repeat(1_000_000)),
+      'a million empty steps': withSteps('0,'.repeat(1_000_000)),
+      'a thousand steps': withSteps('0,'.repeat(1000)),
+      'deep nesting': withSteps(`${'['.repeat(50_000)}${']'.repeat(50_000)},`),
+      partitions: append(3, 'topics.create', { topic: 'wide', partitions: 1000 }),
+      clients: append(1, 'sandbox.load', { topics: [], producers: Array(101).fill(DEFAULT_SETTINGS) }),
+      records(entries: Entries) {
+        append(1, 'producers.setRecords', { process: 'A', count: 10_000 })(entries);
+        append(21, 'producers.send', { process: 'A' })(entries);
+      },
+    },
+  };
+
+  test('has no experiment, but its logs open and can be exported', async () => {
+    const { driver, add, commit } = await start();
+    const process = await add('orders');
+    await setList(driver.call, process, toOrders('ORD', 3));
+    await commit(process);
+    const original = await readEntries(await driver.export());
+    const path = join(driver.folder, 'edited.fence');
+    for (const [missing, edits] of Object.entries(EDITS))
+      for (const [name, edit] of Object.entries(edits)) {
+        const entries = new Map(original);
+        edit(entries);
+        writeEntries(path, entries);
+        const opened = await driver.open(path);
+        expect(await driver.calls['experiments.read'](opened), name).toEqual({ missing });
+        const { value } = await driver.calls['logs.partitions'](opened);
+        expect(value.map(({ topic }) => topic)).toContain('orders');
+        if (!name.includes('list'))
+          expect(await read(driver, await driver.export(opened)), name).toEqual({ missing });
+        await driver.calls['opened.close']({ id: opened.source });
+      }
+  });
+});
