@@ -30,7 +30,7 @@ const BROKER_COUNT_KEY = 'brokerCount';
 const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
 const KEPT_WORK = {
   keptSearch: 'the results of the last fault search are kept in',
-  keptCopy: 'the copy of the log snapshot is kept with all its logs in',
+  keptCopy: 'the temporary lab is kept with all its logs in',
 };
 
 type OnKept = (notice: KeptWorkNotice) => void;

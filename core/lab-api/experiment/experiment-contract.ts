@@ -43,7 +43,7 @@ export type PlayedStep = {
    * - `same`, `differs`: how the outcomes compare.
    * - `timing`: they differ after a timeout that only one of the runs had, so the difference is not put down to a change.
    * - `skipped`: it did not apply, for `reason`.
-   * - `unneeded`: its message does not exist in this run, as under the other protocol, and the original had no outcome.
+   * - `unneeded`: its message does not exist in this run, as under the other protocol, or a consumer has nothing to commit, and the original had no outcome.
    */
   readonly status: 'same' | 'differs' | 'timing' | 'skipped' | 'unneeded';
   readonly reason?: Message | undefined;

@@ -1,4 +1,3 @@
-import { LAB_SETTINGS } from '#core/base/broker-directory.ts';
 import { Task } from '#core/base/task.ts';
 import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import { planRerun, readExperiment } from '../experiment/plan-rerun.ts';
@@ -31,10 +30,7 @@ export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'
         { ...options, title: view.title },
         task,
       );
-      const directory = lab.createClusterDirectory();
-      // This file marks the directory as the lab's own. See `requireOwnDirectory`.
-      lab.platform.disk.replace(`${directory.path}/${LAB_SETTINGS}.json`, '{}');
-      await restart({ ...directory, clients: [], notes: [], view, rerun }, discardsRun);
+      await restart({ ...lab.createClusterDirectory(), clients: [], notes: [], view, rerun }, discardsRun);
     },
     'experiments.describe': toView,
     'experiments.next': async ({ number }) => {

@@ -48,7 +48,9 @@ export function isSettled(lab: ObservedLab, followed: Followed, timedOutId?: str
   const { cluster, history, processes } = lab;
   if (cluster.control?.brokers().some(({ state }) => state === 'starting' || state === 'stopping'))
     return false;
-  const hasWaiting = history.faults.held.values().length > 0;
+  const senders = history.faults.held.values().map(({ request }) => request.processId ?? '');
+  // A group cannot rebalance while a message of one member waits.
+  const isGroupHeld = senders.some((id) => history.processes.find(id)?.settings.consumer);
   return processes.all().every((process) => {
     const { id, state, settings } = process;
     const isAutomatic =
@@ -59,7 +61,9 @@ export function isSettled(lab: ObservedLab, followed: Followed, timedOutId?: str
       transactionalId !== null &&
       transactionalId !== timedOutId &&
       cluster.metadata.transaction(transactionalId)?.isCompleting;
-    return !process.isBusy && (hasWaiting || (!isCompleting && hasCaughtUp(lab, process)));
+    return (
+      !process.isBusy && !(isCompleting && senders.length === 0) && (isGroupHeld || hasCaughtUp(lab, process))
+    );
   });
 }
 

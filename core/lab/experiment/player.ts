@@ -61,7 +61,7 @@ export class Player implements Rerun {
   #latest = NO_OUTCOME;
   /** True while the outcomes belong to a command of the user's own. */
   #isAside = false;
-  /** True if a difference at the next comparison can come from the pace of the steps. */
+  /** True once a step was unsettled in the original, so that a difference can come from the pace of the steps. */
   #isPaced = false;
   #hasOtherTimeouts = false;
   #hasStalled = false;
@@ -218,7 +218,7 @@ export class Player implements Rerun {
       if (this.#isActive) reason = await this.#perform(step);
     } else this.#adopt(step, await Promise.race([begun, this.#whenStarted(step)]));
     const isUnneeded =
-      reason !== undefined && 'message' in (step.input ?? {}) && isSameOutcome(step.outcome, NO_OUTCOME);
+      reason !== undefined && this.#isOptional(step) && isSameOutcome(step.outcome, NO_OUTCOME);
     if (!(await this.#settle(step))) {
       this.#hasStalled = true;
       if (!this.#isChanged) reason ??= labMessage('lab.rerun.stalled');
@@ -244,12 +244,17 @@ export class Player implements Rerun {
       return { step, outcome: this.#latest, status: agreed };
     this.#expected = NO_OUTCOME;
     this.#observed = NO_OUTCOME;
-    this.#isPaced = step.isUnsettled === true;
     if (reason === undefined && isSame) return { step, outcome: this.#latest, status: agreed };
     // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
     const isDifference = !isSame && (reason === undefined || this.#isChanged);
     const status = isTiming ? 'timing' : isDifference ? 'differs' : 'skipped';
     return { step: { ...step, outcome: expected }, outcome, status, reason };
+  }
+
+  /** Returns true for a message, which the other protocol may lack, and for a consumer's commit, which markers alone can make available. */
+  #isOptional({ call, input }: ExperimentStep): boolean {
+    if (call !== 'producers.commit') return input !== null && 'message' in input;
+    return this.#clients.get(input.process)?.settings.consumer?.role === 'consumer';
   }
 
   /** Returns false while a step's client does not offer its command, or its message does not wait. */
@@ -311,7 +316,11 @@ export class Player implements Rerun {
     return this.#waitUntil(
       (isQuiet) => {
         if (this.#deliverUnnamed(step)) return false;
-        return isReached() && hasIsrs() && (isQuiet || step.isUnsettled === true);
+        return (
+          isReached() &&
+          hasIsrs() &&
+          (step.isUnsettled ?? (isQuiet && isSameOutcome(this.#observed, this.#expected)))
+        );
       },
       // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
       false,

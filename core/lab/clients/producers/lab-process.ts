@@ -160,10 +160,14 @@ export class LabProcess implements ProcessListener {
       (this.#pending.size > 0 || this.#pendingRecords > 0 || isAutomatic)
     );
   }
-  /** True while it has work that ends without the user: its start, a call, unacknowledged records, or a poll's records or commit. */
+  /** True while it has work that ends without the user: its start, a pause or resume, a call, unacknowledged records, or a poll's records or commit. */
   get isBusy(): boolean {
     const hasWork = this.#pending.size > 0 || this.#pendingRecords > 0 || this.#isMemberBusy;
-    return !this.#isWaiting && (this.#state === 'starting' || (this.#state === 'running' && hasWork));
+    const isPausing = this.#pausedAtMs !== undefined && this.#state !== 'paused' && this.#state !== 'dead';
+    return (
+      isPausing ||
+      (!this.#isWaiting && (this.#state === 'starting' || (this.#state === 'running' && hasWork)))
+    );
   }
   /** The number of the last record that it generated. */
   get generatedCount(): number {

@@ -26,3 +26,13 @@ test.each(sample(SEEDS, { long: 6 }))('repeats the run of seed %i', async (seed)
     await original.settle(readLogs(original.lab)),
   );
 });
+
+test.each(sample(SEEDS, { long: 3 }))('does not call a hasty run different (seed %i)', async (seed) => {
+  const original = await SimLab.start();
+  const pausesMs = [200, 500, 2_000, 40, 12_000];
+  let count = 0;
+  const think = () => original.settle(sleep(original.lab.clock, pausesMs[count++ % pausesMs.length] ?? 0));
+  await pressAtRandom(original.lab, seed, 30, think);
+  const view = await (await startRerun(original)).play();
+  expect(['same', 'timing'], formatPlayed(view)).toContain(view.end?.verdict);
+});
