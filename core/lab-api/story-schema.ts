@@ -18,6 +18,7 @@ import {
 import { integerBetween, OFFSET_MAX, partitionNumber } from './common-schemas.ts';
 import { DEMO_TEXT } from './demo-text.ts';
 import { DISK_FIGURE } from './disk-schema.ts';
+import { COMPARED_RESULTS } from './experiment/run-result.ts';
 import type { DemoSentence, DemoSituation } from './views/demo-views.ts';
 import { CONDITION_NAMES, MOMENT_NAMES } from './views/moment-views.ts';
 import {
@@ -30,6 +31,7 @@ import {
   STORY_SUBJECTS,
   type Story,
   type StoryStep,
+  selectSteps,
 } from './views/story-views.ts';
 
 const PANELS_MAX = 4;
@@ -80,6 +82,7 @@ export const FIGURE: Field<FigureSpec> = struct({
   namedProcess: optional(name),
   script: optional(script),
   disk: optional(DISK_FIGURE),
+  results: optional(COMPARED_RESULTS),
   incoming: optional(struct({ writer: name, epoch: integer, keys: list(preview, FIGURE_NAMES_MAX) })),
 });
 
@@ -161,8 +164,7 @@ export const RECORDED_RUN = struct({
   description: optional(STORY_TEXT.description),
 });
 
-/** The schema of `Story`. */
-export const STORY: Field<Story> = struct({
+const story: Field<Story> = struct({
   ...STORY_TEXT,
   subject: oneOf(...STORY_SUBJECTS),
   steps: list(STORY_STEP, STORY_LIMITS.steps),
@@ -170,3 +172,10 @@ export const STORY: Field<Story> = struct({
   hasDefaultTitle: optional(flag),
   recipes: optional(list(RECORDED_RUN, STORY_LIMITS.steps)),
 });
+
+/** The schema of `Story`. Redaction omits a result step, because its text quotes records. */
+export const STORY: Field<Story> = {
+  ...story,
+  toExported: (value, scope) =>
+    story.toExported(scope.redactor ? selectSteps(value, ({ figure }) => !figure.results) : value, scope),
+};

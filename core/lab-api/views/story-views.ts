@@ -1,5 +1,6 @@
 /** View types for stories. One story serves the presenter view, a reopened log snapshot and an exported page. */
 
+import type { ComparedResults } from '../experiment/run-result.ts';
 import type { RecordedRun } from '../recorded-run.ts';
 import type { DeliveryView } from './delivery-views.ts';
 import {
@@ -158,6 +159,8 @@ export type FigureSpec = {
   readonly script?: FigureScript | undefined;
   /** For `disk`: the files that it draws. */
   readonly disk?: DiskFigure | undefined;
+  /** For `delivery`: the two runs that it draws instead of its panels, which only name their topic. */
+  readonly results?: ComparedResults | undefined;
 };
 
 /** One narrated position of a history. */

@@ -26,11 +26,13 @@ import { clipBatch } from '../views/lane-views.ts';
 import { toProcessView } from '../views/process-views.ts';
 import { countRetried, findRepeats, type Write } from './run-result-repeats.ts';
 
+type Client = Pick<Write, 'letter' | 'family'>;
+
 /** The part of a lab's state that an experiment produced. */
 interface Run extends LabState {
   readonly afterSeq: Seq;
-  /** The family of each of its clients, by letter. See `Write`. */
-  readonly families: ReadonlyMap<string, string>;
+  /** By label. */
+  readonly clients: ReadonlyMap<string, Client>;
   readonly task: Task;
 }
 
@@ -39,25 +41,27 @@ type Faulty = { readonly attempt: Attempt | undefined; readonly indexes: readonl
 
 /**
  * Returns what an experiment's clients had written at a source's position.
- * @param afterSeq The position at which the run began. By default that of the experiment's first step.
+ * @param rename Returns the letter under which the result lists a client.
  */
 export async function readRunResult(
   { state }: Source,
   { steps }: Experiment,
   task: Task,
-  afterSeq = steps[0]?.seq ?? 0,
+  rename = (label: string) => label,
 ): Promise<RunResult> {
   if (state === undefined) return { topics: [] };
-  const families = new Map<string, string>();
+  const afterSeq = Math.min(...steps.map(({ seq }) => seq));
+  const clients = new Map<string, Client>();
   for (const { call, input, started } of steps) {
-    const first = call === 'producers.startSecondInstance' ? families.get(input.process) : undefined;
-    for (const letter of started) families.set(letter, first ?? letter);
+    const first = call === 'producers.startSecondInstance' ? clients.get(input.process) : undefined;
+    for (const letter of started)
+      clients.set(letter, { letter: rename(letter), family: first?.family ?? letter });
   }
   const names = new Set(steps.flatMap(({ topics }) => topics.map(({ name }) => name)));
   const existing = state.listTopics().filter(({ name }) => names.has(name));
   const topics: TopicResult[] = [];
   for (const { name, partitionCount } of existing.slice(0, RESULT_LIMITS.topics))
-    topics.push({ partitionCount, ...(await readTopic({ ...state, afterSeq, families, task }, name)) });
+    topics.push({ partitionCount, ...(await readTopic({ ...state, afterSeq, clients, task }, name)) });
   return { topics };
 }
 
@@ -123,18 +127,17 @@ async function readTopic(run: Run, topic: string): Promise<Omit<TopicResult, 'pa
   };
 }
 
-/** Returns the letter of one of the experiment's clients, or undefined for any other client. */
-function findLetter({ families }: Run, processId: string | null | undefined): string | undefined {
-  const letter = processId && !isExternalProcess(processId) ? toProcessLabel(processId) : '';
-  return families.has(letter) ? letter : undefined;
+/** Returns undefined for a client that is not the experiment's. */
+function findClient({ clients }: Run, processId: string | null | undefined): Client | undefined {
+  return processId && !isExternalProcess(processId) ? clients.get(toProcessLabel(processId)) : undefined;
 }
 
 function toWrite(run: Run, copy: Copy): Write | undefined {
   const request = copy.attempt?.request;
-  const letter = findLetter(run, request?.processId);
-  if (!request?.processId || letter === undefined || copy.seq <= run.afterSeq) return undefined;
+  const client = findClient(run, request?.processId);
+  if (!request?.processId || client === undefined || copy.seq <= run.afterSeq) return undefined;
   const launchSeq = run.history.processes.find(request.processId, request.seq)?.launchSeq ?? 0;
-  return { copy, letter, family: run.families.get(letter) ?? letter, launchSeq };
+  return { copy, ...client, launchSeq };
 }
 
 /** Includes the batches that no broker stored. */
@@ -146,7 +149,7 @@ function listAttempts(run: Run, topic: string): readonly Attempt[] {
     .flatMap((entry) =>
       entry.kind === 'requestReceived' && entry.seq > afterSeq ? entry.request.attempts : [],
     )
-    .filter(({ sent, request }) => sent.topic === topic && findLetter(run, request.processId));
+    .filter(({ sent, request }) => sent.topic === topic && findClient(run, request.processId));
 }
 
 function isDelivered({ metadata, at }: Run, copy: Copy): boolean {
@@ -193,13 +196,13 @@ function listProducers(
   }));
   return history.processes
     .list(at)
-    .filter((each) => findLetter(run, each.id) && listOutputTopics(each).includes(topic))
+    .filter((each) => findClient(run, each.id) && listOutputTopics(each).includes(topic))
     .slice(-RESULT_LIMITS.producers)
     .map((process) => {
       const arrival = attempts.findLast(({ request }) => request.processId === process.id)?.request.arrival;
       return {
         ...toDeliveryProducer(toProcessView(process, run), { rejectedWrites, batches }),
-        id: toProcessLabel(process.id),
+        id: findClient(run, process.id)?.letter ?? '',
         ...(arrival?.acks !== undefined && {
           writes: { acks: arrival.acks, isIdempotent: arrival.producerId >= 0 },
         }),

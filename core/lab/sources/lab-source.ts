@@ -20,6 +20,7 @@ import { createTransactionReader } from '../export/transaction-reader.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { createDemoRunFinder } from '../views/story/noted-moment.ts';
 import { projectStory } from '../views/story/project-story.ts';
+import { appendResultStep, readResultStep } from '../views/story/result-step.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { requireCapability } from './cluster.ts';
 import { createPresentState } from './lab-state.ts';
@@ -79,10 +80,11 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
 
 async function readStory(
   lab: LabContext,
-  { isLesson, findStory, demoRun, demoRunStarts = [] }: Narrator,
+  narrator: Narrator,
   { subject, run, includesTopic, notes }: StoryRequest,
   task: Task,
 ): Promise<Story> {
+  const { isLesson, findStory, demoRun, demoRunStarts = [] } = narrator;
   lab.stateReporter.flush();
   const histories = listHistories(lab);
   const drafts = listDrafts(lab.state);
@@ -115,7 +117,12 @@ async function readStory(
         },
         task,
       );
-  return selectSteps(story, (step) => histories.some(({ first, last }) => isStepWithin(step, first, last)));
+  const recorded = selectSteps(story, (step) =>
+    histories.some(({ first, last }) => isStepWithin(step, first, last)),
+  );
+  if (narrated || run) return recorded;
+  const result = await readResultStep(lab, (at) => createLabSource(lab, narrator, at), task);
+  return appendResultStep(recorded, result, lab.history.first);
 }
 
 function toRecordedCluster(lab: LabContext, history: History): RecordedCluster {

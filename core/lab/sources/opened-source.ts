@@ -8,6 +8,7 @@ import { isStepWithin, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { createOpenedExport } from '../export/opened-export.ts';
 import { LaneViews } from '../views/lane-views.ts';
 import { projectStory } from '../views/story/project-story.ts';
+import { appendResultStep } from '../views/story/result-step.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import type { DirectoryLogSource } from './files/directory-log-source.ts';
 import { withUserErrors } from './files/log-source-registry.ts';
@@ -51,7 +52,7 @@ export async function createOpenedSource(
         return whole && projectStory(histories, { includesDemo: true, includesTopic, notes }, task);
       // The stored steps were chosen among those of all topics, so a selection of fewer topics chooses again.
       const isNarrowed =
-        story.steps.every(({ narration }) => narration.kind !== 'text') &&
+        story.steps.every(({ narration, figure }) => narration.kind !== 'text' || figure.results) &&
         !story.steps.every((step) => listDrawnTopics(step).every((topic) => includesTopic(topic, step.seq)));
       if (story.subject !== 'sandbox' || (story.steps.length > 0 && !isNarrowed) || whole === null)
         return selectSteps({ ...story, notes }, (step) =>
@@ -63,7 +64,8 @@ export async function createOpenedSource(
         { includesDemo: isNarrowed, demoSteps, includesTopic, notes, recipes: story.recipes },
         task,
       );
-      const { steps, isPartial } = projected;
+      const result = story.steps.find(({ figure }) => figure.results);
+      const { steps, isPartial } = appendResultStep(projected, result, whole.history.first);
       return { ...story, steps, notes: projected.notes, isPartial: isPartial || story.isPartial };
     },
     async readExperiment(task) {

@@ -3,6 +3,8 @@
 import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
+import type { ComparedResults } from '#core/lab-api/experiment/run-result.ts';
 import { listDrawnTopics } from '#core/lab-api/run-name.ts';
 import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
 import { type NarrationValues, omitTransactionTopics } from '#core/lab-api/views/moment-views.ts';
@@ -49,7 +51,12 @@ export function selectStory(
   {
     selection,
     scope: names,
-  }: { readonly selection: SnapshotSelection; readonly scope?: NameScope | undefined },
+    history,
+  }: {
+    readonly selection: SnapshotSelection;
+    readonly scope?: NameScope | undefined;
+    readonly history?: { readonly deletions: readonly RecordDeletion[] } | null;
+  },
   range: PositionRange | null,
 ): Story | null {
   const isSelected = (topic: string) =>
@@ -57,11 +64,21 @@ export function selectStory(
   const isSelectedAt = (topic: string, seq: number) =>
     names === undefined || isCoordinatorTopic(topic) || names.at({ seq }).isWhole(topic);
   const narrowed = story.steps.map((step) => narrowStep(step, isSelected, names));
+  // A result has records of the whole run, and its text cannot be narrowed. The original's IDs need not exist in this run.
+  const isResultKept = ({ quotedTopics, quotesDeletedRecords }: ComparedResults) =>
+    selection.fromMs === null &&
+    !quotesDeletedRecords &&
+    quotedTopics.every(
+      ({ topic, seq }) =>
+        isSelectedAt(topic, seq) && !history?.deletions.some((each) => each.topic === topic),
+    );
   const isKept = (step: StoryStep) =>
     range !== null &&
     isStepWithin(step, range.first, range.last) &&
     listTopics(step).every(isSelected) &&
-    (names === undefined || listNames(step).every(names.allows));
+    (step.figure.results
+      ? isResultKept(step.figure.results)
+      : names === undefined || listNames(step).every(names.allows));
   const notes = story.notes.filter((note) => {
     if (!('seq' in note)) return isSelectedAt(note.topic, findPinPosition(note));
     const step = narrowed[findStepIndex(story, note.seq)];

@@ -6,19 +6,20 @@
   import { formatRecordName } from '#core/format/record-content.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
-  import type { DeliveryView } from '#core/lab-api/views/delivery-views.ts';
+  import type { DeliveryVerdict, DeliveryView } from '#core/lab-api/views/delivery-views.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { setOmittedLayers, useLayers } from '../../../drawings/figure-layers.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
   import Label from '../../../drawings/labels/Label.svelte';
-  import { fitPartition, Labels } from '../../../drawings/labels/labels.ts';
+  import { COLUMNS, fitPartition, Labels } from '../../../drawings/labels/labels.ts';
   import LaneStack from '../../../drawings/lane/LaneStack.svelte';
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
+  import { measureText } from '../../../drawings/marks/text-width.ts';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Omitted from '../../../ui/Omitted.svelte';
-  import { CELLS_BESIDE_CONSUMER_MAX } from './figure-size.ts';
+  import { CELLS_BESIDE_CONSUMER_MAX, WIDE_CELLS_MIN } from './figure-size.ts';
 
   interface Props {
     readonly title: string | undefined;
@@ -29,58 +30,98 @@
     readonly onSelect: (target: RecordTarget) => void;
   }
 
-  const REPEATS_MAX = 3;
+  type DeliveryRecord = DeliveryVerdict['examples'][number];
+
+  const EXAMPLES_MAX = 3;
+  /** The room for a record's name, and for a line of received records, in monospace characters. */
+  const NAME_COLUMNS = 18;
+  const LINE_COLUMNS = { narrow: 66, wide: 84, waiting: 20 };
 
   const { title, view, cellCount, isSelected, onSelect }: Props = $props();
   const { t } = useText();
   const draws = useLayers();
   setOmittedLayers(() => ['producerIds']);
-  const { producers, lane, received, omitted } = $derived(view);
+  const { producers, lane, omitted, result } = $derived(view);
   const ids = $derived(
     new Labels(
       producers.map((each) => abbreviateNamePrefix(each.transactionalId ?? '')),
       'name',
     ),
   );
-  const names = $derived(new Labels(received?.map(formatRecordName) ?? [], 'content'));
-  const isLong = $derived(cellCount > CELLS_BESIDE_CONSUMER_MAX);
-  const repeated = $derived(received?.filter(({ isRepeat }) => isRepeat).map(formatRecordName) ?? []);
-  const verdict = $derived(
-    draws('outcome') && received?.length ? (repeated.length > 0 ? 'fails' : 'holds') : null,
+  const isLong = $derived(result !== undefined || cellCount > CELLS_BESIDE_CONSUMER_MAX);
+  const verdict = $derived(draws('outcome') ? view.verdict : null);
+  const tone = $derived(
+    verdict && (verdict.kind === 'received' ? 'plain' : verdict.count > 0 ? 'fails' : 'holds'),
   );
+  const names = $derived(
+    new Labels([...(view.received ?? []), ...(verdict?.examples ?? [])].map(formatRecordName), 'content'),
+  );
+  const received = $derived(result && view.received ? fitReceived(view.received) : view.received);
+  const examples = $derived.by(() => {
+    const labels = verdict?.examples.slice(0, EXAMPLES_MAX).map(formatShortName) ?? [];
+    return labels.filter((_, index) => measureText(labels.slice(0, index).join(), COLUMNS) <= NAME_COLUMNS);
+  });
+
+  function formatShortName(record: DeliveryRecord): string {
+    return names.fit(formatRecordName(record), NAME_COLUMNS, COLUMNS);
+  }
+
+  /** Returns the last records that fit on one line. */
+  function fitReceived(records: NonNullable<DeliveryView['received']>) {
+    let columns = cellCount > WIDE_CELLS_MIN ? LINE_COLUMNS.wide : LINE_COLUMNS.narrow;
+    if (lane.consumers.length > 0) columns -= LINE_COLUMNS.waiting;
+    const fitting = records.toReversed().filter(({ isRepeat, ...record }) => {
+      columns -= measureText(formatShortName(record), COLUMNS) + (isRepeat ? 8 : 3);
+      return columns >= 0;
+    });
+    return fitting.toReversed();
+  }
 </script>
 
 {#snippet partition()}
   <span class="name partition">
     <Label text={abbreviateNamePrefix(partitionName(lane))} shorten={fitPartition} />
-    <Omitted count={omitted.partitions} unit="partitions" />
+    {#if result?.otherCount}
+      <span class="others">{t('figure.delivery.others', { count: result.otherCount })}</span>
+    {:else}
+      <Omitted count={omitted.partitions} unit="partitions" />
+    {/if}
   </span>
 {/snippet}
 
-<section class={[verdict, { long: isLong }]} aria-label={title}>
+<section class={[tone, { long: isLong }]} aria-label={title}>
   {#if title || verdict || isLong}
     <p class="spread heading">
       <b>{title}</b>
       {#if isLong}
         {@render partition()}
       {/if}
-      {#if verdict}
-        <b class="mark" style:color="var(--{GLYPH_COLOURS[verdict]})">
-          <Glyph name={verdict} />
-          {t('figure.delivery.verdict', {
-            count: repeated.length,
-            keys: repeated.slice(0, REPEATS_MAX).join(', '),
+      {#if verdict && tone}
+        <b class="mark" style:color={tone === 'plain' ? undefined : `var(--${GLYPH_COLOURS[tone]})`}>
+          {#if tone !== 'plain'}
+            <Glyph name={tone} />
+          {/if}
+          {t(`figure.delivery.verdict.${verdict.kind}`, {
+            count: verdict.count,
+            keys: examples.join(', ') || t('figure.delivery.records', { count: verdict.count }),
           })}
-          <Omitted count={repeated.length - REPEATS_MAX} />
+          {#if examples.length > 0}
+            <Omitted
+              count={verdict.count - examples.length}
+              unit={verdict.isLowerBound ? 'atLeast' : undefined}
+            />
+          {/if}
         </b>
       {/if}
     </p>
   {/if}
   <ul class="producers">
     {#if omitted.producers > 0}
-      <li><Omitted count={omitted.producers} side="earlier" /></li>
+      <li>
+        <Omitted count={omitted.producers} side={result ? 'more' : 'earlier'} unit={result && 'producers'} />
+      </li>
     {/if}
-    {#each producers as { id, transactionalId, epoch, isKilled, outcome }}
+    {#each producers as { id, transactionalId, epoch, writes, isKilled, outcome }}
       {@const glyph = outcome === 'writeRejected' ? 'fenced' : (outcome ?? 'plain')}
       <li
         class={['box', glyph, { killed: isKilled }]}
@@ -89,11 +130,19 @@
       >
         <p class="spread">
           <b>{t('figure.producerName', { id: toProcessLabel(id) })}</b>
-          <b>{t('process.epoch', { epoch: epoch ?? t('process.noValue') })}</b>
+          {#if transactionalId !== null}
+            <b>{t('process.epoch', { epoch: epoch ?? t('process.noValue') })}</b>
+          {:else if writes}
+            <b>acks={writes.acks < 0 ? 'all' : writes.acks}</b>
+          {/if}
         </p>
-        <p class="id" title="transactional.id: {transactionalId}">
-          ID <Label text={abbreviateNamePrefix(transactionalId ?? '')} shorten={ids.fit} />
-        </p>
+        {#if transactionalId !== null}
+          <p class="id" title="transactional.id: {transactionalId}">
+            ID <Label text={abbreviateNamePrefix(transactionalId)} shorten={ids.fit} />
+          </p>
+        {:else if writes}
+          <p>{t(writes.isIdempotent ? 'figure.delivery.idempotent' : 'figure.delivery.notIdempotent')}</p>
+        {/if}
         {#if outcome}
           {@const label = t(`figure.delivery.${outcome}`)}
           <b class="mark" style:color="var(--{GLYPH_COLOURS[glyph]})">
@@ -113,7 +162,10 @@
   <span class="arrow" aria-hidden="true"><ArrowRight size={12} /></span>
   <div class="box consumer">
     <p class="name">read_committed</p>
-    <Omitted count={omitted.received} side="earlier" />
+    <Omitted
+      count={omitted.received + (view.received?.length ?? 0) - (received?.length ?? 0)}
+      side="earlier"
+    />
     {#if received?.length}
       <ol aria-label="read_committed">
         {#each received as { isRepeat, ...record }}
@@ -203,6 +255,10 @@
     min-width: 0;
     margin: 0 auto -2px 10px;
     font-size: var(--fs-dense);
+  }
+  .others {
+    font-family: var(--font-ui);
+    white-space: nowrap;
   }
   .arrow {
     place-self: center;

@@ -148,11 +148,11 @@
             title={title?.[text.language]}
             {view}
             cellCount={countDeliveryCells(scene)}
-            {isSelected}
-            {onSelect}
+            isSelected={(lane, target) => !view.result?.isOriginal && isSelected(lane, target)}
+            onSelect={(target) => view.result?.isOriginal || onSelect(target)}
           />
         {:else}
-          <p class="empty">{text.t('figure.noPartitions')}</p>
+          <p class="empty">{title ? `${title[text.language]}: ` : ''}{text.t('figure.noPartitions')}</p>
         {/if}
       {/each}
     {:else if scene.diagram === 'fencing'}

@@ -22,7 +22,9 @@ const DELIVERY = { width: 696, row: 118, heading: 22, cellsMin: 5 };
 /** A longer log in a delivery row needs the consumer's column too, so the received records go below it. */
 export const CELLS_BESIDE_CONSUMER_MAX = 9;
 /** The demo's logs fit `DELIVERY.width`. Those of an earlier version's demo are longer. */
-const LONG_DELIVERY = { row: 146, cells: 11, widthMax: 880 };
+const LONG_DELIVERY = { row: 146, widthMax: 880 };
+/** A row with more cells than this takes `LONG_DELIVERY.widthMax`. */
+export const WIDE_CELLS_MIN = 11;
 const EPOCHS_HEIGHT = 132;
 const TITLE_HEIGHT = 18;
 const TABLES_HEIGHT = 130;
@@ -49,9 +51,9 @@ export function measureScene(
   if (scene.diagram === 'fencing') return scene.lanes.length > 1 ? TWO_LANE_FENCING : FENCING;
   if (scene.diagram === 'delivery') {
     const cells = countDeliveryCells(scene);
-    if (cells > CELLS_BESIDE_CONSUMER_MAX)
+    if (cells > CELLS_BESIDE_CONSUMER_MAX || scene.panels.some(({ view }) => view?.result))
       return {
-        width: cells > LONG_DELIVERY.cells ? LONG_DELIVERY.widthMax : DELIVERY.width,
+        width: cells > WIDE_CELLS_MIN ? LONG_DELIVERY.widthMax : DELIVERY.width,
         height: scene.panels.length * LONG_DELIVERY.row,
       };
     const hasHeadings = !scene.omits?.includes('outcome') || scene.panels.some(({ title }) => title);
