@@ -13,7 +13,7 @@ const findDialog = (page: Page): Locator => page.getByRole('dialog', { name: /^R
 
 /** Starts the experiment without a stop, and returns its state at the end. */
 async function playToEnd(page: Page, lab: LabFixture) {
-  await findDialog(page).getByRole('button', { name: 'Stop first before step' }).click();
+  await findDialog(page).getByLabel('Stop first before step').click();
   await page.getByRole('option', { name: 'Play to the end' }).click();
   await Promise.all([
     page.waitForEvent('load'),
@@ -120,6 +120,7 @@ test('names what it does not repeat, and runs the rest', async ({ page, lab }) =
   await lab.call('producers.stopAuto', { process });
 
   await ui.button('Run again').click();
+  await expect(ui.button('Start')).toBeFocused();
   await expect(dialog.getByRole('region', { name: 'Not repeated' }).getByRole('listitem')).toHaveCount(3);
   await expect(dialog.getByRole('checkbox').first()).toHaveAccessibleName(/payments.*set-up/);
   await dialog.getByRole('radio', { name: 'TV1' }).click();

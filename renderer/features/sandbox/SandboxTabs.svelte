@@ -82,7 +82,8 @@
     {:else}
       <BrokerControls />
     {/if}
-    {#if !session.isRemote}
+    <!-- A restored lab has no steps yet, and its headline offers the last run under the same label. -->
+    {#if !session.isRemote && !sandbox.headline.value.isRestored}
       <Button size="small" title={t('rerunDialog.hint')} onclick={() => labWindow.openRerun()}>
         {t('rerunDialog.action')}
       </Button>

@@ -102,6 +102,7 @@
         type="button"
         {...props}
         aria-keyshortcuts="S"
+        class:archive={source.view?.archive}
         title={source.view && !source.view.archive ? source.view.path : source.name}
       >
         <span>{t('source.label')}</span>
@@ -199,6 +200,12 @@
     border-radius: var(--r-2);
     background: var(--bg-2);
     white-space: nowrap;
+  }
+  /* Leaves room for a log snapshot's buttons beside a long title. */
+  @media (min-width: 1024px) and (max-width: 1359px) {
+    .archive {
+      max-width: 165px;
+    }
   }
   span {
     color: var(--text-2);

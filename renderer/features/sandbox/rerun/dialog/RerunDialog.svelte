@@ -29,6 +29,8 @@
   );
   const title = $derived(snapshots.draft.text.title.trim() || (source ? formatSourceName(labWindow, t) : ''));
   const close = () => (panels.rerun = null);
+  /** The experiment can arrive after the dialog has placed the focus. */
+  const focus = (button: HTMLElement) => button.focus();
 
   $effect(() => {
     if (panels.rerun === null) return;
@@ -88,6 +90,7 @@
         isTemporary: String(Boolean(session.lab?.snapshotCopy)),
       })}
     width={form ? 1000 : 520}
+    initialFocus='[name="startRerun"]'
   >
     {#if form}
       <div class="content">
@@ -143,6 +146,8 @@
       {#if form}
         <Button
           kind="primary"
+          name="startRerun"
+          {@attach focus}
           disabled={form.ticked.length === 0}
           isBusy={job.isRunning}
           onclick={() => void start(form)}
