@@ -168,7 +168,7 @@ export class SnapshotService {
     const { lab } = await this.#lab.getSource({ source: exported.source });
     const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
-    const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
+    const kept = selectStory(story, { ...selected, scope: scope ?? undefined, history }, range);
     const sandbox = await selectSandbox({ ...source, experiment }, selected, history, scope);
     let unsentRecordCount = 0;
     for await (const { unsentCount } of sandbox.lists) unsentRecordCount += unsentCount;

@@ -4,6 +4,7 @@ import { findStepIndex, type Scene, type Story, type StoryStep } from '#core/lab
 import type { Position } from '../../../app/connection/cursor.svelte.ts';
 import { createAdaptiveView, type LiveView, SourceView } from '../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { useRerun } from '../../sandbox/rerun/bar/rerun-store.svelte.ts';
 import { listSlides } from '../presenter/slides.ts';
 
 /** A step and its scene, which load together so that the text always describes the figure. */
@@ -27,6 +28,7 @@ export class ReplayStore {
   /** Distinguishes steps that have the same position. */
   #requestedIndex = $state(0);
   readonly #labWindow: LabWindow;
+  readonly #rerun = useRerun();
 
   constructor(labWindow: LabWindow) {
     const { session, source, cursor } = labWindow;
@@ -60,7 +62,10 @@ export class ReplayStore {
   });
 
   readonly steps: readonly StoryStep[] = $derived.by(() => {
-    const steps = this.story.value?.steps ?? [];
+    // While an experiment plays, its result is a slide only once Next has reached it.
+    const { view, isResultShown } = this.#rerun;
+    const hidesResult = this.#labWindow.presented === 'sandbox' && view !== null && !isResultShown;
+    const steps = (this.story.value?.steps ?? []).filter(({ figure }) => !(hidesResult && figure.results));
     return this.#labWindow.isPresenting ? listSlides(steps) : steps;
   });
 
