@@ -12,7 +12,7 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
-import { isSettled, listOutOfSync, listWaiting } from './lab-condition.ts';
+import { listOutOfSync, listWaiting } from './lab-condition.ts';
 import { addOutcomes, hasReached, isSameOutcome, NO_OUTCOME, renameClients } from './outcome.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
 import type { Rerun, RerunPlan } from './rerun.ts';
@@ -349,7 +349,7 @@ export class Player implements Rerun {
     // Counting polls instead of reading the clock keeps a stalled machine or a sleeping laptop from using up the time.
     let settledMs = 0;
     for (let waitedMs = 0; this.#isActive && waitedMs < patienceMs; waitedMs += POLL_MS) {
-      settledMs = isSettled(this.#lab, recorder.tracker) ? settledMs + POLL_MS : 0;
+      settledMs = recorder.isSettled() ? settledMs + POLL_MS : 0;
       if (isMet(settledMs > 2 * POLL_MS) || (settledMs > graceMs && canGiveUp())) return true;
       await sleep(clock, POLL_MS);
     }

@@ -1,5 +1,4 @@
 import { isExternalProcess } from '#core/base/external-process.ts';
-import { TOPIC_NAME } from '#core/base/topic-partition.ts';
 import type { Entry } from '#core/history/entry.ts';
 import {
   EXPERIMENT_LIMITS,
@@ -9,17 +8,17 @@ import {
   STEP_ITEMS_MAX,
 } from '#core/lab-api/experiment/experiment.ts';
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
-import type { StepAction, StepCall } from '#core/lab-api/experiment/step-inputs.ts';
+import type { StepAction, StepCall, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { listNamedTopics } from '#core/lab-api/record-template.ts';
-import type { ProcessView, ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { LIST_TOPICS_MAX } from '#core/lab-api/records/list-setting.ts';
+import type { ProcessView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { LabContext } from '../runs/lab-context.ts';
+import type { ClusterTopic } from '../sources/cluster.ts';
 import { isSettled, listOutOfSync, listWaiting } from './lab-condition.ts';
 import { addOutcomes, isSameOutcome, NO_OUTCOME } from './outcome.ts';
 import { type OutcomeListener, OutcomeTracker } from './outcome-tracker.ts';
-import { describeEarlierClient, describeEarlierTopic } from './set-up-steps.ts';
+import { dateTopics, listTopicNames, toCreation } from './step-topics.ts';
 
 /** A command that is about to run. */
 export interface Intent {
@@ -42,6 +41,10 @@ export interface RecorderListener {
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 type OpenStep = Writable<ExperimentStep>;
 
+type StartedClient = Pick<ProcessView, 'id' | 'settings'>;
+
+/** The steps that one command can add: its own, and one for each topic of its client. */
+const SET_UP_ROOM = LIST_TOPICS_MAX + 3;
 /** The calls that return the clients which they add. */
 const STARTING_CALLS: readonly StepCall[] = [
   'producers.start',
@@ -64,8 +67,8 @@ export class Recorder {
   /** The steps that create what the lab had before the first of the others. */
   #setUp: OpenStep[] = [];
   #steps: OpenStep[] = [];
-  /** The steps whose input is not complete until their command returns. */
-  readonly #unfinished = new Set<OpenStep>();
+  /** The steps whose commands have not returned, so that they are incomplete. A client's call can wait for the user, and is not among them. */
+  readonly #running = new Set<OpenStep>();
   readonly #omissions = new Set<Omission>();
   /** The IDs of the topics that a step creates. */
   readonly #createdTopics = new Set<string>();
@@ -90,7 +93,7 @@ export class Recorder {
     return {
       brokerCount: cluster.control?.brokers().length === 3 ? 3 : 1,
       transactionVersion: this.#start?.transactionVersion ?? 2,
-      steps: [...setUp, ...this.#steps].flatMap((step) => (this.#unfinished.has(step) ? [] : { ...step })),
+      steps: [...setUp, ...this.#steps].flatMap((step) => (this.#running.has(step) ? [] : { ...step })),
       omissions: [...this.#omissions],
     };
   }
@@ -99,39 +102,33 @@ export class Recorder {
   async record<Result>(intent: Intent, run: () => Result): Promise<Awaited<Result>> {
     const { action, processIds = [] } = intent;
     const step = this.#begin(intent);
-    const isOpenEnded = STARTING_CALLS.includes(action.call) || action.call === 'producers.setRecords';
-    if (isOpenEnded) this.#unfinished.add(step);
-    const earlierTopics = new Set(this.#lab.cluster.metadata.topics().map(({ id }) => id));
+    const isClientCall = CLIENT_CALL.test(action.call);
+    const earlierTopicIds = this.#listTopicIds();
     let finish: (started: readonly string[] | null) => void = () => undefined;
     this.listener?.onStep(step, new Promise((resolve) => (finish = resolve)));
+    if (!isClientCall) this.#running.add(step);
     try {
       const result = await run();
+      this.#running.delete(step);
       // A change of a log that needs confirmation returns the reason instead.
-      if (intent.isVoid?.() || (action.call.startsWith('topics.') && typeof result === 'string'))
-        this.#remove(step);
-      else
-        finish(
-          this.#complete(
-            step,
-            intent,
-            result,
-            isOpenEnded || action.call === 'topics.create' ? earlierTopics : undefined,
-          ),
-        );
+      if (intent.isVoid?.() || typeof result === 'string') this.#remove(step);
+      else finish(isClientCall ? [] : this.#complete(step, intent, result, earlierTopicIds));
       return result;
     } catch (error) {
       const { code, exception } = describeFailure(error);
-      if (!CLIENT_CALL.test(action.call) || (exception === null && code !== 'PROCESS_ENDED'))
-        this.#remove(step);
-      else {
-        if (exception !== null) this.tracker.addError(processIds[0] ?? null, exception);
-        finish([]);
-      }
+      if (isClientCall && (exception !== null || code === 'PROCESS_ENDED')) finish([]);
+      else this.#remove(step);
+      if (isClientCall && exception !== null) this.tracker.addError(processIds[0] ?? null, exception);
       throw error;
     } finally {
-      this.#unfinished.delete(step);
+      this.#running.delete(step);
       finish(null);
     }
+  }
+
+  /** Returns true if the lab has completed its commands, and they have had their effects. See `isSettled`. */
+  isSettled(timedOutId?: string): boolean {
+    return this.#running.size === 0 && isSettled(this.#lab, this.tracker, timedOutId);
   }
 
   /** Notes something that running the experiment again would not repeat. */
@@ -184,43 +181,49 @@ export class Recorder {
     return !this.#isClosed && !this.#omissions.has('laterSteps');
   }
 
+  #listTopicIds(): ReadonlySet<string> {
+    return new Set(this.#lab.cluster.metadata.topics().map(({ id }) => id));
+  }
+
   #begin({ action, processIds = [] }: Intent, timedOutId?: string): OpenStep {
     const { cluster, history, processes } = this.#lab;
     if (this.#start === undefined) {
-      const topicIds = new Set(cluster.metadata.topics().map(({ id }) => id));
-      this.#start = { topicIds, transactionVersion: cluster.metadata.transactionVersion() };
+      this.#start = {
+        topicIds: this.#listTopicIds(),
+        transactionVersion: cluster.metadata.transactionVersion(),
+      };
       this.#lastEntry = history.listEntries().at(-1);
     }
     this.#endStep(timedOutId);
     const actors = processes.all().filter(({ id }) => processIds.includes(id));
-    const names = [
-      ...listInputTopics(action),
-      ...actors.flatMap(({ settings }) => listClientTopics(settings)),
-    ];
-    const step = this.#createStep(action, names);
+    const step = this.#createStep(action, dateTopics(cluster, listTopicNames(action, actors)));
     this.#followAutoSend(action, processIds);
     this.#skipping = /skipToTimeout|expireSession/.test(action.call) ? processIds : [];
+    // Only a client of an earlier visit or of a log snapshot has no step, and those are stopped.
     const earlier = actors.filter(({ id }) => !this.tracker.clients.has(id));
     for (const { id } of earlier) this.tracker.clients.add(id);
-    const added = 1 + earlier.length + step.topics.length;
     const isFull =
-      this.#setUp.length + this.#steps.length + added > EXPERIMENT_LIMITS.steps ||
+      this.#setUp.length + this.#steps.length + earlier.length + SET_UP_ROOM > EXPERIMENT_LIMITS.steps ||
       (action.call === 'producers.setRecords' && processes.lists.heldIds.size >= EXPERIMENT_LIMITS.lists);
     if (isFull) this.omit('laterSteps');
     if (!this.#isRecording) return step;
-    for (const { name } of step.topics) this.#setUpTopic(name);
-    for (const process of earlier) {
-      const restored = this.#createStep(describeEarlierClient(process), listClientTopics(process.settings));
-      this.#setUp.push({ ...restored, origin: 'earlier', started: [process.label] });
-      if (process.settings.list) processes.lists.heldIds.add(process.settings.list.id);
-    }
     this.#steps.push(step);
+    this.#setUpTopics(step);
+    for (const client of earlier) {
+      const { settings, listCheckpoint, label } = client;
+      const restore: StepAction = {
+        call: 'clients.restore',
+        input: { settings, listPosition: listCheckpoint.decided },
+      };
+      const topics = dateTopics(cluster, listTopicNames(restore, [client]));
+      this.#setUp.push({ ...this.#createStep(restore, topics), origin: 'earlier', started: [label] });
+      if (settings.list) processes.lists.heldIds.add(settings.list.id);
+    }
     return step;
   }
 
-  #createStep(action: StepAction, topicNames: readonly string[]): OpenStep {
+  #createStep(action: StepAction, topics: ExperimentStep['topics']): OpenStep {
     const { history, clock } = this.#lab;
-    const topics = this.#dateTopics(topicNames);
     return {
       ...action,
       started: [],
@@ -232,40 +235,25 @@ export class Recorder {
     };
   }
 
-  /** @param createdNames The topics that the step creates. */
-  #dateTopics(names: readonly string[], createdNames: readonly string[] = []): ExperimentStep['topics'] {
-    const { metadata, control } = this.#lab.cluster;
-    const isPlaced = (name: string) => createdNames.includes(name) && control?.brokers().length !== 1;
-    return [...new Set(names)]
-      .filter((name) => TOPIC_NAME.test(name) && !isInternalTopic(name))
-      .slice(0, STEP_ITEMS_MAX)
-      .map((name) => ({
-        name,
-        createdAtMs: metadata.topic(name)?.createdAtMs ?? 0,
-        ...(isPlaced(name) && {
-          replicas: metadata
-            .partitions(name)
-            .slice(0, 1000)
-            .map(({ replicas }) => replicas),
-        }),
-      }));
-  }
-
-  /** Adds a step for a topic that none has created. One that appeared during the experiment may have replaced a deleted one. */
-  #setUpTopic(name: string): void {
-    const { metadata } = this.#lab.cluster;
-    const topic = metadata.topic(name);
-    if (topic === undefined || this.#createdTopics.has(topic.id) || this.#unfinished.size > 0) return;
-    this.#createdTopics.add(topic.id);
-    const step: OpenStep = {
-      ...this.#createStep(describeEarlierTopic(metadata, topic), []),
-      topics: this.#dateTopics([name], [name]),
-      origin: 'earlier',
-    };
-    const { waiting = [], outOfSync, isUnsettled } = this.#steps.at(-1) ?? {};
-    if (this.#start?.topicIds.has(topic.id)) this.#setUp.push(step);
-    else this.#steps.push({ ...step, waiting, outOfSync, isUnsettled });
-    if (metadata.partitions(name).some(({ logEndOffset }) => logEndOffset > 0)) this.omit('earlierData');
+  /**
+   * Adds a step for each of a step's topics that none has created. A topic that appeared during the experiment may have replaced a deleted
+   * one, so its step cannot be among the first.
+   */
+  #setUpTopics(step: OpenStep): void {
+    const { cluster } = this.#lab;
+    for (const topic of step.topics.flatMap(({ name }) => cluster.metadata.topic(name) ?? [])) {
+      const isOld = this.#start?.topicIds.has(topic.id);
+      const index = this.#steps.indexOf(step);
+      // A command that is still running may have created it.
+      if (index < 0 || this.#createdTopics.has(topic.id) || (!isOld && this.#running.size > 0)) continue;
+      this.#createdTopics.add(topic.id);
+      const creation = this.#createStep(toCreation(cluster, topic), dateTopics(cluster, [], [topic]));
+      const { waiting = [], outOfSync, isUnsettled } = this.#steps[index - 1] ?? {};
+      if (isOld) this.#setUp.push({ ...creation, origin: 'earlier' });
+      else this.#steps.splice(index, 0, { ...creation, origin: 'earlier', waiting, outOfSync, isUnsettled });
+      if (cluster.metadata.partitions(topic.name).some(({ logEndOffset }) => logEndOffset > 0))
+        this.omit('earlierData');
+    }
   }
 
   /** A client's records are counted again once its auto-send is off and its last transaction has ended. */
@@ -288,7 +276,7 @@ export class Recorder {
       .slice(0, STEP_ITEMS_MAX)
       .map(({ message }) => message);
     step.outOfSync = outOfSync.length > 0 ? outOfSync : undefined;
-    step.isUnsettled = isSettled(this.#lab, this.tracker, timedOutId) ? undefined : true;
+    step.isUnsettled = this.isSettled(timedOutId) ? undefined : true;
   }
 
   /** Adds what is known once a command has returned, and returns the process IDs of the clients that it started. */
@@ -296,56 +284,31 @@ export class Recorder {
     step: OpenStep,
     { processIds = [], listPosition }: Intent,
     result: unknown,
-    earlierTopics?: ReadonlySet<string>,
+    earlierTopicIds: ReadonlySet<string>,
   ) {
     const { cluster, processes } = this.#lab;
-    const views = STARTING_CALLS.includes(step.call)
-      ? ([result].flat() as Pick<ProcessView, 'id' | 'settings'>[])
-      : [];
-    const ids = views.map(({ id }) => id);
+    const started = STARTING_CALLS.includes(step.call) ? ([result].flat() as StartedClient[]) : [];
+    const ids = started.map(({ id }) => id);
     const clients = processes.all().filter(({ id }) => ids.includes(id) || processIds.includes(id));
-    const created = earlierTopics
-      ? cluster.metadata.topics().filter(({ id, isInternal }) => !isInternal && !earlierTopics.has(id))
-      : [];
+    const created = cluster.metadata
+      .topics()
+      .filter(({ id, isInternal }) => !isInternal && !earlierTopicIds.has(id));
     for (const id of ids) this.tracker.clients.add(id);
     for (const { id } of created) this.#createdTopics.add(id);
     this.#followAutoSend(step, processIds);
-    if (clients.some(({ settings }) => settings.transactionsPerSecond > 0) && this.#isRecording)
-      this.omit('autoSend');
     step.started = ids.map((id) => toProcessLabel(id));
+    if (!this.#steps.includes(step)) return ids;
+    if (clients.some(({ settings }) => settings.transactionsPerSecond > 0)) this.omit('autoSend');
     const list = clients[0]?.settings.list;
     if (step.call === 'producers.setRecords' && list && listPosition !== undefined)
       step.input = { ...step.input, records: { list, position: Math.min(listPosition, list.count) } };
-    // The names that were taken got a suffix.
-    if (step.call === 'sandbox.load')
-      step.input = {
-        topics: step.input.topics.map((topic) => ({
-          ...topic,
-          name: created.find(({ name }) => name.replace(topic.name, '').match(/^\d*$/))?.name ?? topic.name,
-        })),
-        producers: step.input.producers.map((settings, index) => {
-          const { topic, transactionalId } = views[index]?.settings ?? settings;
-          return { ...settings, topic, transactionalId };
-        }),
-      };
-    if (earlierTopics) {
-      const names = [
-        ...listInputTopics(step),
-        ...clients.flatMap(({ settings }) => listClientTopics(settings)),
-      ];
-      step.topics = this.#dateTopics(
-        names,
-        created.map(({ name }) => name),
-      );
-      this.#unfinished.delete(step);
-      if (this.#steps.at(-1) === step) {
-        this.#steps.pop();
-        for (const { name } of step.topics) this.#setUpTopic(name);
-        this.#steps.push(step);
-      }
-    }
+    if (step.call === 'sandbox.load') step.input = withGivenNames(step.input, created, started);
+    const dated = step.topics.filter(({ name }) => !created.some((each) => each.name === name));
+    const added = dateTopics(cluster, listTopicNames(step, clients), created);
+    step.topics = [...dated, ...added.filter(({ name }) => !dated.some((each) => each.name === name))];
+    this.#setUpTopics(step);
     const held = findStepList(step);
-    if (held && this.#steps.includes(step)) processes.lists.heldIds.add(held.id);
+    if (held) processes.lists.heldIds.add(held.id);
     this.#fold(step);
     return ids;
   }
@@ -358,14 +321,22 @@ export class Recorder {
       this.#remove(step);
     }
     if (step.call !== 'producers.setRecords' || previous?.call !== step.call) return;
-    const { process, records } = step.input;
-    const isEdit =
-      records !== undefined && 'position' in records && records.position > 0 && previous.input.records;
-    if (previous.input.process !== process || isEdit || !isSameOutcome(previous.outcome, NO_OUTCOME)) return;
-    const replaced = records && findStepList(previous);
-    if (replaced) this.#lab.processes.lists.heldIds.delete(replaced.id);
-    previous.input = { ...previous.input, ...step.input };
-    previous.topics = this.#dateTopics([...previous.topics, ...step.topics].map(({ name }) => name));
+    const {
+      process,
+      records = previous.input.records,
+      count = previous.input.count,
+      perSecond = previous.input.perSecond,
+    } = step.input;
+    const isReplaced = records !== previous.input.records && previous.input.records !== undefined;
+    // An edit in the middle of a list continues from the list before it, and replaced records can have created a topic.
+    const needsPrevious =
+      isReplaced &&
+      (previous.topics.length > 1 || (records && 'position' in records && records.position > 0));
+    if (previous.input.process !== process || needsPrevious || !isSameOutcome(previous.outcome, NO_OUTCOME))
+      return;
+    if (isReplaced) this.#lab.processes.lists.heldIds.delete(findStepList(previous)?.id ?? '');
+    previous.input = { process, records, count, perSecond };
+    if (step.topics.length > previous.topics.length) previous.topics = step.topics;
     this.#remove(step);
   }
 
@@ -383,12 +354,8 @@ export class Recorder {
         outOfSync,
         isUnsettled,
       });
-    else if (this.#steps.length === 0) this.#forgetSetUp();
-  }
-
-  /** Without a step, nothing needs to be set up. */
-  #forgetSetUp(): void {
-    if (this.listener === undefined) this.clear();
+    // The player keeps following the tracker.
+    else if (this.#steps.length === 0 && this.listener === undefined) this.clear();
   }
 
   #onSessionExpired({ groupId, memberId }: Entry<'sessionExpired'>): void {
@@ -417,15 +384,19 @@ export class Recorder {
   }
 }
 
-function listClientTopics(settings: ProducerSettings): readonly string[] {
-  return [settings.topic, settings.consumer?.topic ?? [], listNamedTopics(settings)].flat();
-}
-
-function listInputTopics({ call, input }: StepAction): readonly string[] {
-  if (call === 'producers.start') return listClientTopics(input);
-  if (call === 'producers.configure' || call === 'clients.restore') return listClientTopics(input.settings);
-  if (call === 'consumers.start') return [input.topic, input.output?.topic ?? input.topic];
-  if (call === 'faults.add' || call === 'faults.remove') return [input.rule.match.topic ?? []].flat();
-  if (call === 'sandbox.load') return input.topics.map(({ name }) => name);
-  return input !== null && 'topic' in input ? [input.topic] : [];
+/** Returns a set-up with the names that it got, because those that were taken get a numeric suffix. */
+function withGivenNames(
+  { topics, producers }: StepInput<'sandbox.load'>,
+  created: readonly ClusterTopic[],
+  started: readonly StartedClient[],
+): StepInput<'sandbox.load'> {
+  const findName = (wanted: string) =>
+    created.find(({ name }) => name.startsWith(wanted) && /^\d*$/.test(name.slice(wanted.length)))?.name;
+  return {
+    topics: topics.map((topic) => ({ ...topic, name: findName(topic.name) ?? topic.name })),
+    producers: producers.map((settings, index) => {
+      const { topic, transactionalId } = started[index]?.settings ?? settings;
+      return { ...settings, topic, transactionalId };
+    }),
+  };
 }

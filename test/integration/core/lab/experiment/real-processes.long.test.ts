@@ -4,7 +4,6 @@ import { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startLab } from '#core/host/start-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { isSettled } from '#core/lab/experiment/lab-condition.ts';
 import { formatPlayed, pressAtRandom, readLogs } from '../../../../support/lab/experiment-user.ts';
 import { sample } from '../../../../support/sample.ts';
 
@@ -22,7 +21,7 @@ test.each(sample(SEEDS, { long: 1 }))('repeats the run of seed %i', { timeout: 6
   await pressAtRandom(original, seed, IS_FULL ? 25 : 8, async () => {
     for (let polls = 0, settled = 0; polls < POLLS_MAX && settled < 10; polls++) {
       await setTimeout(20);
-      settled = isSettled(original, original.recorder.tracker) ? settled + 1 : 0;
+      settled = original.recorder.isSettled() ? settled + 1 : 0;
     }
   });
   const logs = await readLogs(original);

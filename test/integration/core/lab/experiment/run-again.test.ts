@@ -1,0 +1,222 @@
+/** What the lab records, and how the player judges runs that differ by a change, by timing or by what cannot be repeated. */
+
+import { parse } from 'valibot';
+import { expect, test } from 'vitest';
+import { UNRECORDED_COMMANDS } from '#core/lab/experiment/record-calls.ts';
+import { labContract } from '#core/lab-api/contract.ts';
+import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experiment.ts';
+import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
+import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';
+import { sandboxContract } from '#core/lab-api/sandbox-contract.ts';
+import type { BrokerCount, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
+import { setList } from '../../../../support/lab/set-list.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+
+const [A, B] = [{ process: 'A' }, { process: 'B' }];
+const NOTE = 'Leave the parcel with the neighbour if nobody opens the door. '.repeat(2);
+const ORDERS = Array.from({ length: 20 }, (_, index) => ({
+  key: `ORD-${1001 + index}`,
+  value: JSON.stringify({ note: NOTE, order: 1001 + index, footer: NOTE }),
+  headers: [],
+}));
+
+/** Starts a lab in which producer A has the orders. */
+async function startShop(
+  settings: Partial<ProducerSettings> = {},
+  brokers: BrokerCount = 1,
+): Promise<StepLab> {
+  const lab = new StepLab(await SimLab.start(brokers));
+  await lab.press('producers.start', {
+    ...DEFAULT_SETTINGS,
+    topic: 'shop.orders',
+    transactionalId: 'order-svc',
+    ...settings,
+  });
+  await lab.think(2_000);
+  await lab.sim.settle(setList(async (name, input) => lab.calls[name](input as never) as never, 'A', ORDERS));
+  return lab;
+}
+
+async function playZombie(lab: StepLab): Promise<void> {
+  for (const name of ['send', 'commit', 'send', 'pause'] as const) await lab.press(`producers.${name}`, A);
+  await lab.press('producers.startSecondInstance', A);
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, B);
+  for (const name of ['resume', 'send'] as const) await lab.press(`producers.${name}`, A);
+}
+
+const readSteps = ({ sim }: StepLab) => sim.lab.recorder.read().steps;
+const findFirst = ({ played }: RerunView) => played.find(({ status }) => status !== 'same');
+
+test('records every command on the cluster, unless it is listed as left out', () => {
+  const isOnCluster = (name: string) => name in sandboxContract || /^(lab|doctor|transactions)\./.test(name);
+  const commands = Object.entries(labContract).flatMap(([name, { kind }]) =>
+    kind === 'command' && isOnCluster(name) ? name : [],
+  );
+  expect(commands.length).toBeGreaterThan(40);
+  expect(commands.filter((name) => name in STEP_INPUTS === name in UNRECORDED_COMMANDS)).toEqual([]);
+});
+
+test('records a zombie by letters, without the commands that the lab refused or that did nothing', async () => {
+  const lab = await startShop();
+  await expect(lab.calls['producers.commit'](A)).rejects.toThrow();
+  await lab.press('faults.release', { frame: 999, outcome: 'released' });
+  await lab.press('producers.setRecords', { ...A, count: 2 });
+  await playZombie(lab);
+  const { steps } = parse(EXPERIMENT, JSON.parse(JSON.stringify(lab.sim.lab.recorder.read())));
+  const lines = steps.map(({ call, outcome: { records, errors, fenced } }) =>
+    [
+      call,
+      ...records.flatMap((row) => (row.count > 0 ? `${row.labels} ${row.status}` : [])),
+      ...errors.map(({ name }) => name),
+      ...fenced,
+    ].join(' '),
+  );
+  expect(lines).toEqual(
+    [
+      'producers.start',
+      'producers.setRecords',
+      'producers.send ORD-1001,ORD-1002 open',
+      'producers.commit ORD-1001,ORD-1002 committed',
+      'producers.send ORD-1003,ORD-1004 open',
+      'producers.pause',
+      'producers.startSecondInstance ORD-1003,ORD-1004 aborted A',
+      'producers.send ORD-1003,ORD-1004 open',
+      'producers.commit ORD-1003,ORD-1004 committed',
+      'producers.resume',
+      'producers.send INVALID_PRODUCER_EPOCH',
+    ].map((line) => expect.stringMatching(line.replace(/ORD-(\d+),ORD-(\d+)/, 'ORD-($1|$2),ORD-($1|$2)'))),
+  );
+});
+
+test('a changed run has the same records, and is itself an experiment that repeats', async () => {
+  const lab = await startShop();
+  await playZombie(lab);
+  const changed = await startRerun(lab.sim, {
+    settings: [{ ...B, key: 'transactional.id', value: 'other' }],
+  });
+  const view = await changed.play();
+  expect(view.changes.settings).toEqual([
+    { ...B, key: 'transactional.id', value: 'other', was: 'order-svc' },
+  ]);
+  expect(view.end?.verdict).toBe('differs');
+  expect(findFirst(view)).toMatchObject({
+    number: 7,
+    step: { outcome: { fenced: ['A'] } },
+    outcome: { fenced: [] },
+  });
+  const logs = await changed.sim.settle(readLogs(changed.sim.lab));
+  expect(logs.filter((line) => line.includes('ORD-1002'))).toHaveLength(2);
+  const again = await startRerun(changed.sim);
+  expect((await again.play()).end?.verdict).toBe('same');
+  expect(await again.sim.settle(readLogs(again.sim.lab))).toEqual(logs);
+});
+
+test.each([
+  ['Z', 'linger.ms', '5', /no client Z.*A/],
+  ['A', 'bootstrap.servers', 'elsewhere:9092', /not a setting/],
+  ['A', 'acks', '1', /would not start/],
+  ['A', 'transaction.timeout.ms', 'long', /not valid/],
+])('refuses to give %s the setting %s=%s', async (process, key, value, message) => {
+  const lab = await startShop();
+  await expect(startRerun(lab.sim, { settings: [{ process, key, value }] })).rejects.toThrow(message);
+});
+
+test('repeats a timeout that fired while the user was thinking, without waiting for it', async () => {
+  const lab = await startShop({ transactionTimeoutMs: 60_000 });
+  await lab.press('producers.send', A);
+  await lab.think(75_000);
+  await lab.press('producers.commit', A);
+  expect(readSteps(lab)[3]).toMatchObject({ call: 'transactions.skipToTimeout', origin: 'timer' });
+  const { sim, play } = await startRerun(lab.sim);
+  const startMs = sim.lab.clock.nowMs();
+  const view = await play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.played[4]?.outcome.errors).toHaveLength(1);
+  expect(sim.lab.clock.nowMs() - startMs).toBeLessThan(10_000);
+
+  const slow = await (await startRerun(lab.sim)).play((number) => (number === 4 ? 75_000 : 0));
+  expect(slow).toMatchObject({ newTimeout: null, end: { verdict: 'same' } });
+});
+
+test('tells a timeout that only the speaker caused as a matter of timing', async () => {
+  const lab = await startShop({ transactionTimeoutMs: 60_000 });
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  const view = await (await startRerun(lab.sim)).play((number) => (number === 4 ? 75_000 : 0));
+  expect(view.newTimeout).toMatchObject({ number: 4, step: { call: 'transactions.skipToTimeout' } });
+  expect(view.end?.verdict, formatPlayed(view)).toBe('timing');
+});
+
+test('counts a command of the user as the next step if it equals it, and as a change if not', async () => {
+  const lab = await startShop();
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  const { sim, player, play } = await startRerun(lab.sim, { firstStop: 3 });
+  const user = new StepLab(sim);
+  await user.press('topics.create', { topic: 'aside', partitions: 1 });
+  await user.press('producers.send', A);
+  expect(player.describe()).toMatchObject({ next: { number: 4 }, changes: { addedCount: 1 } });
+  expect((await play()).end?.verdict).toBe('same');
+});
+
+test('skips impossible steps, and does not call the run complete', async () => {
+  const lab = await startShop();
+  await playZombie(lab);
+  const view = await (await startRerun(lab.sim, { unticked: [1] })).play();
+  expect(view.played.map(({ reason }) => reason?.text)).toContain('Producer A does not exist.');
+  expect(view.end?.verdict).toBe('incomplete');
+});
+
+test('creates the topics and clients of an earlier visit first, and says that their data is missing', async () => {
+  const { sim } = await startShop({}, 3);
+  const first = new StepLab(sim);
+  await first.press('topics.create', { topic: 'unused', partitions: 1 });
+  await first.press('topics.create', { topic: 'late', partitions: 1 });
+  for (const name of ['send', 'commit'] as const) await first.press(`producers.${name}`, A);
+  await sim.relaunch();
+  const lab = new StepLab(sim);
+  await lab.press('producers.restart', A);
+  await lab.think(3_000);
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  await lab.press('topics.grow', { topic: 'late', partitions: 2 });
+  const { steps, omissions } = sim.lab.recorder.read();
+  expect(steps.flatMap(({ origin, call }) => (origin ? call : []))).toEqual([
+    'topics.create',
+    'topics.create',
+    'clients.restore',
+  ]);
+  expect(omissions).toEqual(['earlierData']);
+  const rerun = await startRerun(sim);
+  const view = await rerun.play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(await rerun.sim.settle(readLogs(rerun.sim.lab))).toEqual([
+    'A running ',
+    expect.stringMatching(/ORD-1002 committed 0/),
+  ]);
+  const findReplicas = ({ lab }: SimLab) => lab.cluster.metadata.partitions('late')[0]?.replicas;
+  expect(findReplicas(rerun.sim)).toEqual(findReplicas(sim));
+});
+
+test('runs an auto-send again without comparing its count, and counts the records after it', async () => {
+  const lab = await startShop();
+  await lab.press('producers.startAuto', A);
+  await lab.think(5_000);
+  for (const name of ['stopAuto', 'send', 'abort'] as const) await lab.press(`producers.${name}`, A);
+  const view = await (await startRerun(lab.sim)).play();
+  expect(view).toMatchObject({ omissions: ['autoSend'], end: { verdict: 'same' } });
+  expect(view.played[2]?.outcome.records).toContainEqual(expect.objectContaining({ isUncounted: true }));
+  expect(view.played.at(-1)?.outcome.records.at(-1)).not.toHaveProperty('isUncounted');
+});
+
+test('stops recording at its limit and says so, and begins again after Start afresh', async () => {
+  const lab = await startShop();
+  for (let count = 0; count < EXPERIMENT_LIMITS.steps; count++) await lab.calls['producers.rewindList'](A);
+  const { steps, omissions } = parse(EXPERIMENT, lab.sim.lab.recorder.read());
+  expect(steps.length).toBeGreaterThan(EXPERIMENT_LIMITS.steps - 20);
+  expect(omissions).toEqual(['laterSteps']);
+  await lab.sim.startAfresh(await lab.sim.startAfresh());
+  expect(await lab.calls['experiments.read']({})).toEqual({ missing: 'empty' });
+  await lab.press('producers.start', DEFAULT_SETTINGS);
+  expect(readSteps(lab)).toMatchObject([{ started: ['A'] }]);
+});
