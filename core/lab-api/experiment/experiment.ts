@@ -66,8 +66,8 @@ const stepFields = {
   waiting: list(messageRef),
   /** The brokers that were missing from an ISR at its end. */
   outOfSync: v.optional(list(integerBetween(1, 3), 3)),
-  /** Set if its effects had not ended when the next step began. Its outcome is then compared together with that step's. */
-  isUnsettled: v.optional(v.boolean()),
+  /** Set if it was unsettled when the next step began, to the clients that were still at work. The outcomes of both are compared together. */
+  busy: v.optional(list(letter)),
   /** `earlier`: it creates something that the lab had before the first step. `timer`: a timeout fired by itself. */
   origin: v.optional(v.picklist(['earlier', 'timer'])),
 };

@@ -40,18 +40,20 @@ export function listOutOfSync({ cluster: { metadata, control } }: ObservedLab): 
 }
 
 /**
- * Returns true if nothing more follows from the commands so far, unless a timeout fires or a waiting message is delivered. An auto-send
- * never ends, so it does not count.
+ * Returns the letters of the clients from which more will follow without a timeout or a delivery. An auto-send never ends, so it does
+ * not count.
  * @param timedOutId The transactional ID whose timeout is firing.
  */
-export function isSettled(lab: ObservedLab, followed: Followed, timedOutId?: string): boolean {
+export function listBusyClients(
+  lab: ObservedLab,
+  followed: Followed,
+  timedOutId?: string,
+): readonly string[] {
   const { cluster, history, processes } = lab;
-  if (cluster.control?.brokers().some(({ state }) => state === 'starting' || state === 'stopping'))
-    return false;
   const senders = history.faults.held.values().map(({ request }) => request.processId ?? '');
   // A group cannot rebalance while a message of one member waits.
   const isGroupHeld = senders.some((id) => history.processes.find(id)?.settings.consumer);
-  return processes.all().every((process) => {
+  const isSettled = (process: LabProcess): boolean => {
     const { id, state, settings } = process;
     const isAutomatic =
       followed.automaticTopics.has(settings.consumer?.topic ?? '') || settings.transactionsPerSecond > 0;
@@ -64,7 +66,8 @@ export function isSettled(lab: ObservedLab, followed: Followed, timedOutId?: str
     return (
       !process.isBusy && !(isCompleting && senders.length === 0) && (isGroupHeld || hasCaughtUp(lab, process))
     );
-  });
+  };
+  return processes.all().flatMap((process) => (isSettled(process) ? [] : process.label));
 }
 
 /** Returns false while a running consumer has yet to join its group, or to read what it may read. */

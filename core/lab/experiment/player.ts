@@ -234,13 +234,13 @@ export class Player implements Rerun {
   ): Omit<PlayedStep, 'number'> {
     const [expected, outcome] = [this.#expected, this.#observed];
     const isLast = this.#played.length === this.plan.steps.length - 1;
-    this.#isPaced ||= step.isUnsettled === true;
+    this.#isPaced ||= step.busy !== undefined;
     const isTiming =
       this.#hasOtherTimeouts ||
       (!this.#isChanged && (this.#isPaced || this.plan.experiment.omissions.includes('autoSend')));
     const isSame = isSameOutcome(expected, outcome);
     const agreed = isUnneeded ? 'unneeded' : 'same';
-    if (reason === undefined && step.isUnsettled && !isLast && !isSame)
+    if (reason === undefined && step.busy && !isLast && !isSame)
       return { step, outcome: this.#latest, status: agreed };
     this.#expected = NO_OUTCOME;
     this.#observed = NO_OUTCOME;
@@ -319,7 +319,8 @@ export class Player implements Rerun {
         return (
           isReached() &&
           hasIsrs() &&
-          (step.isUnsettled ?? (isQuiet && isSameOutcome(this.#observed, this.#expected)))
+          isQuiet &&
+          (step.busy !== undefined || isSameOutcome(this.#observed, this.#expected))
         );
       },
       // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
@@ -330,6 +331,7 @@ export class Player implements Rerun {
 
   /**
    * Waits for a condition, or until the lab has been settled for the grace period. Returns false if neither happens in time.
+   * @param isMet Is told whether only the clients are at work that were in the original.
    * @param isBefore True before the next step, whose wait cannot have taken longer than the step before it.
    */
   async #waitUntil(
@@ -348,12 +350,17 @@ export class Player implements Rerun {
       : Math.min(tookMs + PATIENCE_MS.extra, PATIENCE_MS.max);
     // Counting polls instead of reading the clock keeps a stalled machine or a sleeping laptop from using up the time.
     let settledMs = 0;
+    let quietMs = 0;
     for (let waitedMs = 0; this.#isActive && waitedMs < patienceMs; waitedMs += POLL_MS) {
-      settledMs = recorder.isSettled() ? settledMs + POLL_MS : 0;
-      if (isMet(settledMs > 2 * POLL_MS) || (settledMs > graceMs && canGiveUp())) return true;
+      const busy = recorder.findBusy();
+      const isAsThen =
+        busy?.every((label) => steps[index]?.busy?.includes(this.#toLetter(label) ?? '')) ?? true;
+      settledMs = busy === undefined ? settledMs + POLL_MS : 0;
+      quietMs = isAsThen ? quietMs + POLL_MS : 0;
+      if (isMet(quietMs > 2 * POLL_MS) || (settledMs > graceMs && canGiveUp())) return true;
       await sleep(clock, POLL_MS);
     }
-    return settledMs > 0;
+    return quietMs > 0;
   }
 
   /** Delivers a stepped message that the original did not have here and that no later step names. Returns true if there was one. */

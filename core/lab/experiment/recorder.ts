@@ -15,7 +15,7 @@ import type { ProcessView, TransactionVersion } from '#core/lab-api/views/lab-vi
 import { describeFailure } from '../describe-failure.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { ClusterTopic } from '../sources/cluster.ts';
-import { isSettled, listOutOfSync, listWaiting } from './lab-condition.ts';
+import { listBusyClients, listOutOfSync, listWaiting } from './lab-condition.ts';
 import { addOutcomes, isSameOutcome, NO_OUTCOME } from './outcome.ts';
 import { type OutcomeListener, OutcomeTracker } from './outcome-tracker.ts';
 import { dateTopics, listTopicNames, toCreation } from './step-topics.ts';
@@ -126,9 +126,10 @@ export class Recorder {
     }
   }
 
-  /** Returns true if the lab has completed its commands, and they have had their effects. See `isSettled`. */
-  isSettled(timedOutId?: string): boolean {
-    return this.#running.size === 0 && isSettled(this.#lab, this.tracker, timedOutId);
+  /** Returns the clients that are still at work, or undefined if the lab has settled. Without any, a command has yet to return. */
+  findBusy(timedOutId?: string): readonly string[] | undefined {
+    const busy = listBusyClients(this.#lab, this.tracker, timedOutId);
+    return busy.length + this.#running.size > 0 ? busy : undefined;
   }
 
   /** Notes something that running the experiment again would not repeat. */
@@ -248,9 +249,9 @@ export class Recorder {
       if (index < 0 || this.#createdTopics.has(topic.id) || (!isOld && this.#running.size > 0)) continue;
       this.#createdTopics.add(topic.id);
       const creation = this.#createStep(toCreation(cluster, topic), dateTopics(cluster, [], [topic]));
-      const { waiting = [], outOfSync, isUnsettled } = this.#steps[index - 1] ?? {};
+      const { waiting = [], outOfSync, busy } = this.#steps[index - 1] ?? {};
       if (isOld) this.#setUp.push({ ...creation, origin: 'earlier' });
-      else this.#steps.splice(index, 0, { ...creation, origin: 'earlier', waiting, outOfSync, isUnsettled });
+      else this.#steps.splice(index, 0, { ...creation, origin: 'earlier', waiting, outOfSync, busy });
       if (cluster.metadata.partitions(topic.name).some(({ logEndOffset }) => logEndOffset > 0))
         this.omit('earlierData');
     }
@@ -276,7 +277,7 @@ export class Recorder {
       .slice(0, STEP_ITEMS_MAX)
       .map(({ message }) => message);
     step.outOfSync = outOfSync.length > 0 ? outOfSync : undefined;
-    step.isUnsettled = this.isSettled(timedOutId) ? undefined : true;
+    step.busy = this.findBusy(timedOutId);
   }
 
   /** Adds what is known once a command has returned, and returns the process IDs of the clients that it started. */
@@ -344,7 +345,7 @@ export class Recorder {
   #remove(step: OpenStep): void {
     const index = this.#steps.indexOf(step);
     if (index < 0) return;
-    const { outcome, waiting, outOfSync, isUnsettled } = step;
+    const { outcome, waiting, outOfSync, busy } = step;
     const previous = this.#steps[index - 1];
     this.#steps.splice(index, 1);
     if (previous)
@@ -352,7 +353,7 @@ export class Recorder {
         outcome: addOutcomes(previous.outcome, outcome),
         waiting,
         outOfSync,
-        isUnsettled,
+        busy,
       });
     // The player keeps following the tracker.
     else if (this.#steps.length === 0 && this.listener === undefined) this.clear();

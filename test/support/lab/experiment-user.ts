@@ -165,7 +165,7 @@ export function formatPlayed({ played }: RerunView): string {
       const input = JSON.stringify(step.input, (key, value) =>
         /^(template|config)$/.test(key) ? undefined : value,
       );
-      return `${number} ${status} ${step.call} ${input} ${step.isUnsettled ? 'unsettled' : ''} ${step.origin ?? ''} ${details.map((each) => JSON.stringify(each))}`;
+      return `${number} ${status} ${step.call} ${input} ${step.busy ? `busy: ${step.busy}` : ''} ${step.origin ?? ''} ${details.map((each) => JSON.stringify(each))}`;
     })
     .join('\n');
 }

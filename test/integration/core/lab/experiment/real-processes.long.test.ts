@@ -21,7 +21,7 @@ test.each(sample(SEEDS, { long: 1 }))('repeats the run of seed %i', { timeout: 6
   await pressAtRandom(original, seed, IS_FULL ? 25 : 8, async () => {
     for (let polls = 0, settled = 0; polls < POLLS_MAX && settled < 10; polls++) {
       await setTimeout(20);
-      settled = original.recorder.isSettled() ? settled + 1 : 0;
+      settled = original.recorder.findBusy() === undefined ? settled + 1 : 0;
     }
   });
   const logs = await readLogs(original);
