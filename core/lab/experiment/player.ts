@@ -133,6 +133,10 @@ export class Player implements Rerun {
     return settings.length + unticked.length + this.#addedCount > 0 || transactionVersion !== null;
   }
 
+  get #isLikelyDifferent(): boolean {
+    return this.#isChanged || this.#judge() !== 'same';
+  }
+
   #run(play: () => Promise<void>): void {
     const { bus, clock, history, stateReporter } = this.#lab;
     // A step that the user or a timer has begun arrives during an event, which must reach its other subscribers first.
@@ -152,11 +156,8 @@ export class Player implements Rerun {
 
   #judge(): NonNullable<RerunView['end']>['verdict'] {
     const status = this.#played.find((each) => each.status !== 'same' && each.status !== 'unneeded')?.status;
-    return status === 'skipped'
-      ? 'incomplete'
-      : status === 'differs' || status === 'timing'
-        ? status
-        : 'same';
+    if (status === 'differs' || status === 'timing') return status;
+    return status === 'skipped' ? 'incomplete' : 'same';
   }
 
   #toLetter = (label: string): string | undefined =>
@@ -312,7 +313,6 @@ export class Player implements Rerun {
       hasReached(this.#observed, this.#expected) &&
       listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
     const hasIsrs = () => isSameData(listOutOfSync(lab), step.outOfSync ?? []);
-    const isLikelyDifferent = this.#isChanged || this.#played.some(({ status }) => status !== 'same');
     return this.#waitUntil(
       (isQuiet) => {
         if (this.#deliverUnnamed(step)) return false;
@@ -323,9 +323,9 @@ export class Player implements Rerun {
           (step.busy !== undefined || isSameOutcome(this.#observed, this.#expected))
         );
       },
-      // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
       false,
-      () => hasIsrs() || (isLikelyDifferent && !step.outOfSync),
+      // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
+      () => hasIsrs() || (this.#isLikelyDifferent && !step.outOfSync),
     );
   }
 
@@ -343,8 +343,7 @@ export class Player implements Rerun {
     const { steps } = this.plan.experiment;
     const index = (this.#next?.number ?? 0) - (isBefore ? 2 : 1);
     const tookMs = Math.max(0, (steps[index + 1]?.atMs ?? Infinity) - (steps[index]?.atMs ?? Infinity) || 0);
-    const isLikelyDifferent = this.#isChanged || this.#played.some(({ status }) => status !== 'same');
-    const graceMs = isLikelyDifferent ? GRACE_MS.changed : GRACE_MS.unchanged;
+    const graceMs = this.#isLikelyDifferent ? GRACE_MS.changed : GRACE_MS.unchanged;
     const patienceMs = this.#hasStalled
       ? PATIENCE_MS.afterStall
       : Math.min(tookMs + PATIENCE_MS.extra, PATIENCE_MS.max);
