@@ -34,7 +34,7 @@ export class RecipePage {
   async hasStep(): Promise<boolean> {
     const end = this.bar.and(this.#page.locator('[data-status="reached"], [data-status="missed"]'));
     const step = this.next.and(this.#page.locator(':not([aria-busy])'));
-    await expect(step.or(end)).toBeVisible({ timeout: STEP_TIMEOUT_MS });
+    await expect(step.or(end).first()).toBeVisible({ timeout: STEP_TIMEOUT_MS });
     return !(await end.isVisible());
   }
 

@@ -30,6 +30,17 @@ export const createNextActionFeature: FeatureFactory = (labWindow, { t }) => {
       ];
     },
     shortcuts: [
+      // Back leads from an experiment's last slide to the present, not to an earlier moment.
+      {
+        ...createStepKeys({
+          description: 'keys.nextAction',
+          isActive: () => labWindow.isPresenting && rerun.isResultShown,
+          isPresenting: () => true,
+          next: () => undefined,
+          back: () => (rerun.isResultShown = false),
+        }),
+        labels: [],
+      },
       createStepKeys({
         description: 'keys.nextAction',
         isActive: () => isGuided() && !cursor.isPast,

@@ -101,7 +101,10 @@
   figure={isLive ? liveSandbox : undefined}
   bar={hasBar && !isResult ? nextBar : undefined}
 >
-  <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.showPrevious()}
+  <Button
+    icon={ChevronLeft}
+    disabled={index <= 0}
+    onclick={() => (isResult ? (rerun.isResultShown = false) : store.showPrevious())}
     >{t('presenter.back')}</Button
   >
   {#if steps.length > 0 && !(isPresent && hasBar)}
