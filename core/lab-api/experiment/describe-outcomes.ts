@@ -55,7 +55,11 @@ function listFacts(
   });
   return [
     ...errors.map((error) =>
-      toFact('error', [error.process, error.name], formatText(language, 'fact.error', error)),
+      toFact(
+        'error',
+        [error.process, error.name],
+        formatText(language, 'fact.error', { ...error, isThrown: error.name.endsWith('Exception') }),
+      ),
     ),
     ...fenced.map((process) => toFact('fenced', [process], formatText(language, 'fact.fenced', { process }))),
     ...records.flatMap((row) => {

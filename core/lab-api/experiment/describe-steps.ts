@@ -11,7 +11,7 @@ import type { StepInput } from './step-inputs.ts';
 
 /** Returns what a step does, such as "A sends ORD-1001 and ORD-1002". */
 export function describeStep(step: ExperimentStep, language: ScenarioLanguage): string {
-  const actors = listActors(step);
+  const actors = [...new Set(listActors(step))];
   const clients = {
     process: joinFirst(actors, 4),
     hasClient: actors.length > 0,

@@ -64,7 +64,7 @@ const en = {
   records: '{count, plural, =0 {auto-sent records} one {# record} other {# records}}',
   firstRecords: '{labels} and {count, number} more',
   'fact.fenced': '{process} was fenced',
-  'fact.error': '{process} got {name}',
+  'fact.error': "{isThrown, select, true {{process} threw} other {{process}'s request failed with}} {name}",
   'fact.records':
     "{hasOwner, select, true {{process}'s } other {}}{records}{hasTopic, select, true { in {topic}} other {}} {count, plural, one {was} other {were}} " +
     '{hasLeft, select, true {no longer } other {}}{status, select, open {stored} other {{status}}}' +
@@ -75,7 +75,7 @@ const en = {
   'contrast.both': 'Originally, {before}. This time, {now}.',
   'contrast.before': 'Originally, {before}, but not this time.',
   'contrast.now': 'Only this time, {now}.',
-  'played.timing': 'Only one of the runs had a timeout, so this depends on timing.',
+  'played.timing': 'This depends on timing, such as a timeout or the pace of the steps.',
   'played.skipped': 'This step was skipped.',
   'played.unneeded': 'This run has no such message, so the step was not needed.',
 
@@ -186,7 +186,8 @@ const ko: Record<ExperimentTextKey, string> = {
   records: '{count, plural, =0 {자동 전송한 레코드} other {레코드 #개}}',
   firstRecords: '{labels} 외 {count, number}개',
   'fact.fenced': '{process:이/가} 펜싱되었',
-  'fact.error': '{process}에서 {name} 오류가 발생했',
+  'fact.error':
+    '{isThrown, select, true {{process}에서 {name} 예외가 발생했} other {{process}의 요청이 {name} 오류로 실패했}}',
   'fact.records':
     '{hasOwner, select, true {{process}의 } other {}}{records:이/가} {hasTopic, select, true {{topic}에서 } other {}}' +
     '{copies, plural, =0 {} =1 {한 번만 } other {#번 중복 }}' +
@@ -198,7 +199,7 @@ const ko: Record<ExperimentTextKey, string> = {
   'contrast.both': '원래는 {before}지만, 이번에는 {now}습니다.',
   'contrast.before': '원래는 {before}지만, 이번에는 그렇지 않았습니다.',
   'contrast.now': '원래와 달리 {now}습니다.',
-  'played.timing': '한쪽 실행에서만 타임아웃이 발생해, 이 결과는 타이밍에 따라 달라집니다.',
+  'played.timing': '타임아웃이나 단계를 진행하는 속도 같은 타이밍에 따라 달라지는 결과입니다.',
   'played.skipped': '이 단계는 건너뛰었습니다.',
   'played.unneeded': '이번 실행에는 해당 메시지가 없어 이 단계가 필요하지 않았습니다.',
 

@@ -143,9 +143,9 @@ describe('the last slide', () => {
     expect(tell('differs', { settings: [OTHER_ID] }, ZOMBIE)).toMatchInlineSnapshot(`
       [
         "With another transactional.id for B, the result differs.",
-        "It was order-svc, and is now order-svc-b. The runs first differ at step 7. Originally, A was fenced, but not this time. Then step 11 differs. Originally, A got INVALID_PRODUCER_EPOCH. This time, A's o-5 was stored.",
+        "It was order-svc, and is now order-svc-b. The runs first differ at step 7. Originally, A was fenced, but not this time. Then step 11 differs. Originally, A's request failed with INVALID_PRODUCER_EPOCH. This time, A's o-5 was stored.",
         "B의 transactional.id를 바꾸니 결과가 달라졌습니다.",
-        "order-svc에서 order-svc-b로 바꿨습니다. 첫 차이는 7단계입니다. 원래는 A가 펜싱되었지만, 이번에는 그렇지 않았습니다. 11단계도 다릅니다. 원래는 A에서 INVALID_PRODUCER_EPOCH 오류가 발생했지만, 이번에는 A의 o-5가 저장되었습니다.",
+        "order-svc에서 order-svc-b로 바꿨습니다. 첫 차이는 7단계입니다. 원래는 A가 펜싱되었지만, 이번에는 그렇지 않았습니다. 11단계도 다릅니다. 원래는 A의 요청이 INVALID_PRODUCER_EPOCH 오류로 실패했지만, 이번에는 A의 o-5가 저장되었습니다.",
       ]
     `);
   });
