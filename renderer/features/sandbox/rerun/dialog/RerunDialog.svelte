@@ -190,6 +190,8 @@
     display: grid;
     grid-template-columns: 1fr auto;
     align-items: center;
+    padding-top: 10px;
+    border-top: 1px solid var(--line);
   }
   .note {
     grid-column: 1 / -1;

@@ -76,13 +76,17 @@
     padding: 4px 6px;
     border-bottom: 1px solid var(--line);
     text-align: left;
+  }
+  td {
     vertical-align: baseline;
   }
-  th {
+  thead {
     position: sticky;
     top: 0;
     z-index: 1;
     background: var(--bg-2);
+  }
+  th {
     font-size: var(--fs-dense);
     font-weight: inherit;
   }
