@@ -10,7 +10,8 @@ import type { ReplayLab } from './replay-lab.ts';
 import { setList } from './set-list.ts';
 import { StepLab } from './step-lab.ts';
 
-const TOPIC_NAMES = ['invoices', 'refunds'];
+/** The names of all topics. */
+export const TOPIC_NAMES = ['invoices', 'refunds'];
 const PARTITIONS = 2;
 const NO_TEXT = { title: '', description: '', editedAtMs: 0, isExported: true };
 
@@ -21,6 +22,7 @@ export const MARKER = /MK\d{4}[a-z]+/g;
 export interface MarkedTopic {
   readonly name: string;
   readonly id: string;
+  readonly createdAtMs: number | undefined;
   /** The log start offset of each partition. */
   readonly startOffsets: number[];
   deletedInVisit?: number;
@@ -120,8 +122,8 @@ export class MarkedLab {
     const { sim } = this.#driver;
     if (!this.#topics.has(name)) {
       await sim.settle(sim.lab.createTopic(name, PARTITIONS));
-      const { id } = requireNonNull(sim.lab.cluster.metadata.topic(name), name);
-      this.#topics.set(name, { name, id, startOffsets: new Array<number>(PARTITIONS).fill(0) });
+      const { id, createdAtMs } = requireNonNull(sim.lab.cluster.metadata.topic(name), name);
+      this.#topics.set(name, { name, id, createdAtMs, startOffsets: new Array<number>(PARTITIONS).fill(0) });
     }
     return requireNonNull(this.#topics.get(name), name);
   }
@@ -195,9 +197,23 @@ export class MarkedLab {
     const [key, value] = [this.#mark('key', topic), this.#mark('value', topic)];
     const template = { key: key.text, value: value.text, headers: [] };
     await lab.press('producers.setRecords', { process: id, records: { template } });
+    // The experiment has each of these commands, also the rule that never applies.
+    const match = {
+      api: 'DeleteGroups',
+      ...(transactionalId ? { transactionalId } : { topic: topic.name }),
+    } as const;
+    await lab.press('faults.add', { match, action: { kind: 'loseRequest' } });
     await this.#sendNext(id, topic, [key, value]);
     await lab.press(transactionalId ? 'producers.commit' : 'producers.flush', { process: id });
-    await lab.press('producers.kill', { process: id });
+    const consumer = await this.#driver.call('consumers.start', {
+      topic: topic.name,
+      groupId: names.name,
+      isolation: 'read_committed',
+      commitMode: 'auto',
+      output: null,
+    });
+    await lab.think(400);
+    for (const process of [id, consumer.id]) await lab.press('producers.kill', { process });
   }
 
   /** Leaves a card with a list, whose first two records went to both topics in one transaction. It draws no random number. */

@@ -5,9 +5,17 @@ import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
 import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import type { ExperimentView } from '#core/lab-api/experiment/experiment.ts';
+import { listActors } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { ExportTopicView, SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
 import { selectTopics } from '../../../../../renderer/features/snapshots/export/select-topics.ts';
-import { isOfDeletedRecord, MARKER, MarkedLab, type Marker } from '../../../../support/lab/marked-lab.ts';
+import {
+  isOfDeletedRecord,
+  MARKER,
+  MarkedLab,
+  type Marker,
+  TOPIC_NAMES,
+} from '../../../../support/lab/marked-lab.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { toNativePath } from '../../../../support/system/files.ts';
@@ -75,6 +83,32 @@ function isRequired(marker: Marker, format: 'fence' | 'html', { visit }: Origin)
   return kind === 'client' ? isRecorded : hasLog || (isRecorded && kind !== 'header');
 }
 
+/** Checks that an experiment is valid, names only ticked topics, and uses only the clients that it starts. */
+function expectSteps(
+  view: ExperimentView,
+  { markers }: MarkedLab,
+  isTicked: (marker: Marker) => boolean,
+): void {
+  if ('missing' in view) {
+    expect(['empty', 'unexported']).toContain(view.missing);
+    return;
+  }
+  const ticked = markers.filter(isTicked).map(({ topic }) => topic);
+  const started = new Set<string>();
+  for (const step of view.experiment.steps) {
+    for (const topic of step.topics)
+      expect(ticked).toContainEqual(
+        expect.objectContaining({ name: topic.name, createdAtMs: topic.createdAtMs }),
+      );
+    for (const name of TOPIC_NAMES.filter((each) => JSON.stringify(step).includes(`"topic":"${each}"`)))
+      expect(ticked.map((topic) => topic.name)).toContain(name);
+    for (const letter of step.started) started.add(letter);
+    const { records, errors, fenced } = step.outcome;
+    const named = [...records, ...errors, ...step.waiting].map(({ process }) => process);
+    expect([...listActors(step), ...named, ...fenced].filter((letter) => !started.has(letter))).toEqual([]);
+  }
+}
+
 async function expectExports(driver: ReplayLab, model: MarkedLab, origin: Origin): Promise<void> {
   const { source, place } = origin;
   const rows = await driver.calls['snapshots.listTopics']({ source });
@@ -109,6 +143,7 @@ async function expectExports(driver: ReplayLab, model: MarkedLab, origin: Origin
       if (format === 'html') continue;
       const opened = await driver.calls['snapshots.open']({ path: toNativePath(path), upload: null });
       expect(opened.checks.filter(({ outcome }) => outcome === 'bad')).toEqual([]);
+      expectSteps(await driver.calls['experiments.read']({ source: opened.archiveId }), model, isTicked);
       await driver.calls['opened.close']({ id: opened.archiveId });
     }
   }
