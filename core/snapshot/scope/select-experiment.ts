@@ -85,16 +85,12 @@ class StepSelector {
       const isWhole = isKept && narrowed.started.length === step.started.length;
       isPartial ||= !isWhole && (!filter?.start || isOwn(step));
       // What follows depends on a step that is left out, so it would have other outcomes.
-      const { records, errors, fenced } = narrowed.outcome;
-      if (!isKept && [...records.filter((row) => !row.isUncounted), ...errors, ...fenced].length > 0) {
+      if (!isKept && hasEffect(narrowed)) {
         isPartial = true;
         break;
       }
     }
-    const steps = this.#kept.filter(
-      ({ call, input }) =>
-        call !== 'producers.setRecords' || (input.records ?? input.count ?? input.perSecond),
-    );
+    const steps = this.#kept.filter((step) => !isEmptyEdit(step) || hasEffect(step));
     const isRelevant = (omission: Omission) =>
       (omission !== 'earlierData' || steps.some(({ origin }) => origin === 'earlier')) &&
       (omission !== 'autoSend' ||
@@ -216,7 +212,19 @@ class StepSelector {
   }
 }
 
-/** Also removes credentials, and each pattern or list that was replaced without being sent. */
+/** Returns true if a step has an outcome that is compared. */
+function hasEffect({ outcome: { records, errors, fenced } }: ExperimentStep): boolean {
+  return records.some((row) => !row.isUncounted) || errors.length + fenced.length > 0;
+}
+
+function isEmptyEdit({ call, input }: ExperimentStep): boolean {
+  return call === 'producers.setRecords' && (input.records ?? input.count ?? input.perSecond) === undefined;
+}
+
+/**
+ * Returns a step's input with only the exported clients and topics. It also removes credentials, and
+ * each pattern or list that was replaced without being sent.
+ */
 function narrowInput(
   { step: { call, input, started }, given }: TracedStep,
   hasClient: (letter: string) => boolean,

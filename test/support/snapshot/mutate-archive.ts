@@ -79,7 +79,8 @@ function mutateJson(random: Random, text: string): string {
   return JSON.stringify(root.value ?? null);
 }
 
-function mutateDocument(random: Random, entries: Entries, name: string): void {
+/** Replaces one value of a JSON entry. */
+export function mutateDocument(random: Random, entries: Entries, name: string): void {
   entries.set(name, Buffer.from(mutateJson(random, String(entries.get(name) ?? '{}'))));
 }
 

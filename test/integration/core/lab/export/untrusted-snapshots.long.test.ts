@@ -4,8 +4,12 @@ import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
+import { pressAtRandom } from '../../../../support/lab/experiment-user.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
 import { sample } from '../../../../support/sample.ts';
 import { createCrowdedEntries } from '../../../../support/snapshot/crowd-archive.ts';
 import {
@@ -17,7 +21,7 @@ import {
 } from '../../../../support/snapshot/edit-archive.ts';
 import { exaggerateArchive } from '../../../../support/snapshot/exaggerate-archive.ts';
 import { createFuzzedEntries, listSeeds, ORIGINALS } from '../../../../support/snapshot/fuzzed-snapshots.ts';
-import { mutateArchive } from '../../../../support/snapshot/mutate-archive.ts';
+import { mutateArchive, mutateDocument } from '../../../../support/snapshot/mutate-archive.ts';
 import { createTestDirectory } from '../../../../support/system/files.ts';
 
 const SEEDS = sample(listSeeds('1-6'), { long: 2 });
@@ -198,4 +202,30 @@ it.each(SEEDS)('handles every call on the mutated snapshot of seed %i', async (s
 it.each(SEEDS)('handles every call on the exaggerated snapshot of seed %i', async (seed) => {
   const { openFailure } = await exerciseEntries(await createFuzzedEntries(seed, exaggerateArchive));
   expect(openFailure).toBeNull();
+});
+
+it.each(SEEDS)('reads and exports the mutated experiments of seed %i', async (seed) => {
+  const driver = await ReplayLab.start();
+  await pressAtRandom(driver.sim.lab, seed, 12, () => new StepLab(driver.sim).think(500));
+  const exported = await readEntries(await driver.export());
+  expect(exported.has('experiment.json')).toBe(true);
+  const [{ name: topic = '' } = {}] = await driver.call('snapshots.listTopics', {});
+  const random = new SeededRandom(Math.imul(seed, 0x9e3779b1));
+  const path = join(driver.folder, 'mutated.fence');
+  for (let round = 0; round < 10; round++) {
+    const entries = new Map(exported);
+    mutateDocument(random, entries, 'experiment.json');
+    writeEntries(path, entries);
+    const whole = await driver.open(path);
+    const narrowed = await driver.open(
+      await driver.export({ ...whole, topics: round % 2 === 0 ? [] : [topic] }),
+    );
+    const [before, after] = [
+      await driver.call('experiments.read', whole),
+      await driver.call('experiments.read', narrowed),
+    ];
+    if ('missing' in before) expect(after).toEqual(before);
+    else expect(after).not.toEqual({ missing: 'invalid' });
+    for (const { source } of [whole, narrowed]) await driver.call('opened.close', { id: source });
+  }
 });
