@@ -56,6 +56,9 @@ export function restoreClients(
   }));
   processes.lists.directory = directory;
   for (const { settings, ...client } of stored) if (settings) processes.addStopped({ ...client, settings });
+  const isComplete = state.corruption === null && stored.every(({ settings }) => settings);
+  // The last visit's experiment held the lists that were replaced. Its saved run has them now.
+  if (isComplete) processes.pruneLists();
   const { recordNumbers } = processes;
   recordNumbers.restore(state.read(NUMBERS_KEY, NUMBERS) ?? []);
   for (const [topic, count] of state.read(LETTERS_KEY, LETTERS) ?? [])
@@ -93,7 +96,7 @@ export function restoreClients(
       cancelSave ??= platform.clock.schedule(NUMBERS_DELAY_MS, save);
   });
   return {
-    isComplete: state.corruption === null && stored.every(({ settings }) => settings),
+    isComplete,
     stop() {
       unsubscribe();
       save({ isFinal: true });

@@ -349,8 +349,9 @@ test('gives a pattern with a topic and a partition to every instance, and keeps 
   await press('producers.startSecondInstance', A);
   const template = { key: 'k-{n}', value: 'v', headers: [], topic: 'audit', partition: 1 };
   await press('producers.setRecords', { ...A, records: { template }, count: 2 });
-  expect(listFiles(driver.sim.lab.directory)).toEqual([]);
   await driver.relaunch();
+  // The replaced list is kept only while a step of the experiment has it.
+  expect(listFiles(driver.sim.lab.directory)).toEqual([]);
   for (const name of ['producers.restart', 'producers.send', 'producers.commit'] as const)
     await press(name, B);
   expect((await read('audit')).map(({ key, partition }) => `${key} ${partition}`)).toEqual([
@@ -482,7 +483,7 @@ test('exports the longest pattern whole', async () => {
   ]);
 });
 
-test('saves a list once, and adds it to the run that a kill left unfinished', async () => {
+test('saves a list in the background, and keeps it in the run that a kill left unfinished', async () => {
   const { sim, press } = await startWith(ORDERS, SHOP, true);
   for (const name of ['producers.send', 'producers.commit'] as const) await press(name, A);
   await new StepLab(sim).think(3_000);
@@ -491,7 +492,7 @@ test('saves a list once, and adds it to the run that a kill left unfinished', as
     requireNonNull(savedRuns, 'the saved runs').saveInBackground(new AbortController().signal),
   );
   const unfinished = requireNonNull(savedRuns?.files.listUnfinished()[0]?.steps, 'a background save');
-  expect(await readExportedKeys(unfinished)).toEqual([]);
+  expect(await readExportedKeys(unfinished)).toEqual(ORDERS.map(({ key }) => key));
   const left = createTestDirectory();
   copyRecursively(directory, left, (name) => !name.includes('.lock'));
   const next = new ReplayLab(await SimLab.start(1, { directory: left }));
@@ -510,6 +511,7 @@ test('reports a damaged list, and removes a list with its last producer', async 
   await expect(call('producers.restart', A)).rejects.toThrow('missing or damaged');
   await setList(call, 'A', ORDERS);
   await press('producers.dismiss', A);
+  await driver.relaunch();
   expect([listFiles(directory).length, await listNext(call)]).toEqual([1, ['ORD-1001']]);
   await sim.startAfresh();
   expect(listFiles(directory)).toEqual([]);
