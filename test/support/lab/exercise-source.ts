@@ -15,7 +15,12 @@ type SourceCallName = Exclude<
   {
     [N in CallName]: N extends `opened.${string}` ? N : 'source' extends keyof InputOf<N> ? N : never;
   }[CallName],
-  'opened.open' | 'opened.openUpload' | 'opened.openSample' | 'opened.close' | 'snapshots.startCopy'
+  | 'opened.open'
+  | 'opened.openUpload'
+  | 'opened.openSample'
+  | 'opened.close'
+  | 'snapshots.startCopy'
+  | 'experiments.start'
 >;
 
 /** The outcome of `exerciseSource`. */
@@ -188,6 +193,7 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
   'lanes.list': ({ source }) => [{ source, topics: [], recordsMax: 100 }],
   'rejectedWrites.withoutLane': forSource,
   'rejectedWrites.find': ({ source }) => [0, 1].map((id) => ({ source, id })),
+  'experiments.read': forSource,
   'story.read': forSource,
   'story.scene': ({ source, exercise }) =>
     sample(exercise.listResults('story.read').flatMap((story) => story?.steps ?? [])).map(
