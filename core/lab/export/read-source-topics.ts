@@ -62,7 +62,11 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
   // A stopped client of an earlier visit can have used a topic that the recording lacks.
   const configured = lab?.processes
     .all()
-    .flatMap(({ settings }) => [settings.topic, settings.consumer?.topic]);
+    .flatMap(({ settings }) => [
+      settings.topic,
+      settings.consumer?.topic,
+      ...(settings.recordTopics ?? []).map(({ name }) => name),
+    ]);
   return topics.map((topic) =>
     topic.workspace === undefined && configured?.includes(topic.name)
       ? { ...topic, workspace: 'sandbox' }

@@ -21,11 +21,14 @@ import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { toNativePath } from '../../../../support/system/files.ts';
 
 const [FIRST_SEED, LAST_SEED = FIRST_SEED] = process.env['DELETION_SEEDS']?.split('-').map(Number) ?? [];
-/** The default seeds cover a card's template after deleted records (5) and a deleted topic (12), and a marker in a topic's successor (13). */
+/**
+ * The default seeds cover a card's template after deleted records (5) and a deleted topic (12), a marker in a topic's successor (13), and a
+ * deleted topic that only a card's list names (34).
+ */
 const SEEDS =
   FIRST_SEED && LAST_SEED
     ? Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index)
-    : [5, 12, 13];
+    : [5, 12, 13, 34];
 const ACTION_COUNT = 24;
 const GZIP = { magic: Buffer.from([0x1f, 0x8b, 0x08]), headerSize: 10 };
 
