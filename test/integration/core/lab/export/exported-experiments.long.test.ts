@@ -221,7 +221,8 @@ test('has room for the largest number of ordinary steps, and writes none that a 
   }
   const view = await read(driver, await driver.export());
   assert('experiment' in view);
-  expect(view.experiment.steps.length).toBeGreaterThan(EXPERIMENT_LIMITS.steps - 5);
+  expect(view.experiment.omissions).toEqual(['laterSteps']);
+  expect(view.experiment.steps).toHaveLength(driver.sim.lab.recorder.read().steps.length);
 
   const large = await start();
   for (const topic of ['a', 'b']) await large.add(topic);
