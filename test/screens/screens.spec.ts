@@ -133,7 +133,8 @@ async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> 
   await guide.find('tab', 'Batches').click();
   await expect(guide.find('button', 'Change settings')).toBeEnabled();
   await (await startRecipe(page, guide, 'Fence a zombie')).finish();
-  for (const label of ['Export this run', 'Again']) await expect(guide.find('button', label)).toBeEnabled();
+  for (const label of ['Export this run', 'Start over'])
+    await expect(guide.find('button', label)).toBeEnabled();
 }
 
 async function useOwnRecords({ page, guide, choose }: Part): Promise<void> {
@@ -225,6 +226,40 @@ async function killLeader({ page, guide, choose, draw }: Part): Promise<void> {
   await expect(diagram).toContainText(choose('acknowledged, then lost', '유실'));
   await draw('replicas');
   expect(await guide.runCommands()).toContain('C44');
+}
+
+async function giveOwnTalk({ page, guide, choose }: Part): Promise<void> {
+  const [dialog, bar] = [page.getByRole('dialog'), new RecipePage(page)];
+  const { clients } = new LabPage(page);
+  await guide.goTo('Sandbox');
+  await page.getByText(guide.label('Add'), { exact: true }).first().click();
+  await guide.press('Send');
+  await expect(page.getByRole('gridcell', { name: /x-1/ })).toBeVisible();
+  await guide.press('Second instance');
+  await expect(clients.first()).toContainText(choose('zombie', '좀비'));
+  await guide.find('button', 'Commit', clients.first()).click();
+  await expect(page.getByRole('main')).toContainText('PRODUCER_FENCED');
+
+  await guide.press('Run again');
+  await guide.find('button', 'Start', dialog).click();
+  await bar.finish();
+  await guide.press('Export this run');
+  await guide.find('textbox', 'Title').fill('My talk');
+  await Promise.all([page.waitForEvent('download'), guide.press('Save')]);
+  await page.keyboard.press('Escape');
+  await guide.press('Return to my lab');
+  const confirm = dialog.getByRole('button', { name: choose('Return', '돌아가기'), exact: true });
+  await Promise.all([page.waitForEvent('load'), confirm.click()]);
+
+  await guide.press('Source');
+  await page.getByRole('menuitem', { name: /^My talk/ }).click();
+  await expect(page.getByRole('heading', { name: 'My talk' })).toBeVisible();
+  await guide.press('Run again');
+  await guide.find('button', 'Start', dialog).click();
+  await bar.hasStep();
+  await guide.press('Present');
+  await bar.finish();
+  await bar.showResults();
 }
 
 async function exportRun({ page, guide, draw }: Part): Promise<void> {
@@ -350,6 +385,7 @@ const PARTS = {
   'Run your own producer': runOwnProducer,
   'Inspect segments and markers': inspectSegments,
   'Kill a leader': killLeader,
+  'Give your own talk': giveOwnTalk,
   'Export a run': exportRun,
   'Test your application': testApplication,
   'Search for faults': searchForFaults,
