@@ -8,8 +8,7 @@ export const rerunBarEn = {
   'rerun.waiting': 'Waiting for the result…',
   'rerun.queued': 'Waiting, then going on…',
   'rerun.note': 'Step {number}: {text}',
-  'rerun.newTimeout':
-    'A timeout that the original run did not have fired before step {number}: {step}. The result now depends on timing.',
+  'rerun.newTimeout': 'A new timeout fired before step {number} ({step}). The result now depends on timing.',
   'rerun.rewound': 'This is an earlier moment. The experiment continues in the present.',
   'rerun.showResult': 'Show both results',
   'rerun.close': 'Close the experiment',
