@@ -44,7 +44,7 @@ function readPicture(root: Element) {
       caption:
         card.closest('.preview')?.querySelector('p')?.textContent ??
         card.closest('section')?.querySelector('[role="grid"]')?.ariaLabel,
-      earlier: readOmitted('earlier', card),
+      earlier: readOmitted('earlier', card.closest('.box.consumer') ?? card),
       labels: listVisible(':scope li > :is(bdi, .label)', card).map(({ textContent }) => textContent),
     }),
   );

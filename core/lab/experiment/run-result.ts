@@ -86,6 +86,8 @@ async function readTopic(run: Run, topic: string): Promise<Omit<TopicResult, 'pa
     count: countFaulty(faulty),
     examples: (hasDeletedRecords ? [] : faulty)
       .flatMap(({ attempt, indexes }) => indexes.flatMap((index) => attempt?.sent.records[index] ?? []))
+      // The history's previews of long values can all read alike.
+      .filter(({ key, value }) => (key ?? value)?.includes('…') === false)
       .slice(0, RESULT_LIMITS.examples),
   });
   const partitions = [];

@@ -16,8 +16,9 @@ export const diagramsEn = {
   'figure.delivery.idempotent': 'Idempotence on',
   'figure.delivery.notIdempotent': 'Idempotence off',
   'figure.delivery.others':
-    '{count, plural, one {# more partition differs} other {# more partitions differ}}',
-  'figure.delivery.records': '{count, plural, one {# record} other {# records}}',
+    '{count, plural, one {+ # more partition differs} other {+ # more partitions differ}}',
+  'figure.delivery.records':
+    '{isLowerBound, select, true {at least } other {}}{count, plural, one {# record} other {# records}}',
   'figure.delivery.verdict.received':
     '{count, plural, =0 {No record is delivered} one {# record is delivered} other {# records are delivered}}',
   'figure.delivery.verdict.lost': '{count, plural, =0 {No acknowledged record is lost} other {Lost: {keys}}}',

@@ -17,8 +17,8 @@ export const diagramsKo: Record<keyof typeof diagramsEn, string> = {
   'figure.delivery.nothing': '받은 레코드 없음',
   'figure.delivery.idempotent': '멱등성 켜짐',
   'figure.delivery.notIdempotent': '멱등성 꺼짐',
-  'figure.delivery.others': '결과가 다른 파티션 {count}개 더 있음',
-  'figure.delivery.records': '레코드 {count}개',
+  'figure.delivery.others': '+ 결과가 다른 파티션 {count}개',
+  'figure.delivery.records': '레코드 {count, number}개{isLowerBound, select, true { 이상} other {}}',
   'figure.delivery.verdict.received': '{count, plural, =0 {전달된 레코드 없음} other {레코드 #개 전달}}',
   'figure.delivery.verdict.lost': '{count, plural, =0 {ACK를 받은 레코드의 유실 없음} other {{keys} 유실}}',
   'figure.delivery.verdict.endedLate':

@@ -33,9 +33,11 @@
   type DeliveryRecord = DeliveryVerdict['examples'][number];
 
   const EXAMPLES_MAX = 3;
-  /** The room for a record's name, and for a line of received records, in monospace characters. */
+  /** The room for an example's name, a received record, all examples and a line of received records, in monospace characters. */
   const NAME_COLUMNS = 18;
-  const LINE_COLUMNS = { narrow: 66, wide: 84, waiting: 20 };
+  const CHIP_COLUMNS = 32;
+  const EXAMPLES_COLUMNS = 26;
+  const LINE_COLUMNS = { narrow: 64, wide: 70, waiting: 20 };
 
   const { title, view, cellCount, isSelected, onSelect }: Props = $props();
   const { t } = useText();
@@ -59,7 +61,8 @@
   const received = $derived(result && view.received ? fitReceived(view.received) : view.received);
   const examples = $derived.by(() => {
     const labels = verdict?.examples.slice(0, EXAMPLES_MAX).map(formatShortName) ?? [];
-    return labels.filter((_, index) => measureText(labels.slice(0, index).join(), COLUMNS) <= NAME_COLUMNS);
+    const fits = (count: number) => measureText(labels.slice(0, count).join(), COLUMNS) <= EXAMPLES_COLUMNS;
+    return labels.filter((_, index) => !result || index === 0 || fits(index + 1));
   });
 
   function formatShortName(record: DeliveryRecord): string {
@@ -71,7 +74,7 @@
     let columns = cellCount > WIDE_CELLS_MIN ? LINE_COLUMNS.wide : LINE_COLUMNS.narrow;
     if (lane.consumers.length > 0) columns -= LINE_COLUMNS.waiting;
     const fitting = records.toReversed().filter(({ isRepeat, ...record }) => {
-      columns -= measureText(formatShortName(record), COLUMNS) + (isRepeat ? 8 : 3);
+      columns -= Math.min(CHIP_COLUMNS, measureText(formatRecordName(record), COLUMNS)) + (isRepeat ? 8 : 3);
       return columns >= 0;
     });
     return fitting.toReversed();
@@ -89,7 +92,7 @@
   </span>
 {/snippet}
 
-<section class={[tone, { long: isLong }]} aria-label={title}>
+<section class={[tone, { long: isLong, result }]} aria-label={title}>
   {#if title || verdict || isLong}
     <p class="spread heading">
       <b>{title}</b>
@@ -103,7 +106,12 @@
           {/if}
           {t(`figure.delivery.verdict.${verdict.kind}`, {
             count: verdict.count,
-            keys: examples.join(', ') || t('figure.delivery.records', { count: verdict.count }),
+            keys:
+              examples.join(', ') ||
+              t('figure.delivery.records', {
+                count: verdict.count,
+                isLowerBound: String(verdict.isLowerBound),
+              }),
           })}
           {#if examples.length > 0}
             <Omitted
@@ -215,6 +223,9 @@
     justify-content: space-between;
     font-size: 1.15em;
   }
+  .id {
+    white-space: nowrap;
+  }
   .heading {
     grid-column: 1 / -1;
     padding-inline: 5px;
@@ -318,6 +329,14 @@
     .long ol li {
       max-width: 12em;
       padding: 0 6px;
+    }
+    .result ol li {
+      max-width: 20em;
+    }
+    /* Only the partition's name gives way, so that the row keeps its height. */
+    .result .heading {
+      flex-wrap: nowrap;
+      white-space: nowrap;
     }
   }
   @container (max-width: 560px) {

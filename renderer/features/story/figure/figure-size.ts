@@ -54,7 +54,11 @@ export function measureScene(
     if (cells > CELLS_BESIDE_CONSUMER_MAX || scene.panels.some(({ view }) => view?.result))
       return {
         width: cells > WIDE_CELLS_MIN ? LONG_DELIVERY.widthMax : DELIVERY.width,
-        height: scene.panels.length * LONG_DELIVERY.row,
+        height: sum(
+          scene.panels.map(
+            ({ view }) => LONG_DELIVERY.row + (view?.result && view.omitted.producers ? TITLE_HEIGHT : 0),
+          ),
+        ),
       };
     const hasHeadings = !scene.omits?.includes('outcome') || scene.panels.some(({ title }) => title);
     return {
