@@ -243,8 +243,11 @@ export class Player implements Rerun {
     const agreed = isUnneeded ? 'unneeded' : 'same';
     if (reason === undefined && step.busy && !isLast && !isSame)
       return { step, outcome: this.#latest, status: agreed };
-    this.#expected = NO_OUTCOME;
-    this.#observed = NO_OUTCOME;
+    // A client that is still at work can yet throw the exception of an error that it has got.
+    const errors =
+      step.busy && isSame ? expected.errors.filter(({ process }) => step.busy?.includes(process)) : [];
+    this.#expected = { ...NO_OUTCOME, errors };
+    this.#observed = this.#expected;
     if (reason === undefined && isSame) return { step, outcome: this.#latest, status: agreed };
     // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
     const isDifference = !isSame && (reason === undefined || this.#isChanged);

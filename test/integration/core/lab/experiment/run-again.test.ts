@@ -220,3 +220,19 @@ test('stops recording at its limit and says so, and begins again after Start afr
   await lab.press('producers.start', DEFAULT_SETTINGS);
   expect(readSteps(lab)).toMatchObject([{ started: ['A'] }]);
 });
+
+test('takes an error and its exception for one, also if a step begins between them', async () => {
+  const lab = await startShop();
+  await lab.press('faults.add', {
+    match: { api: 'Produce' },
+    action: { kind: 'error', error: 'INVALID_RECORD' },
+  });
+  lab.sim.lab.bus.subscribe(({ type, data }) => {
+    if (type === 'frame.exchanged' && data.api === 'Produce') void lab.calls['producers.rewindList'](A);
+  });
+  await lab.press('producers.send', A);
+  const names = readSteps(lab).flatMap(({ outcome }) => outcome.errors.map(({ name }) => name));
+  expect(names).toEqual(['INVALID_RECORD', 'InvalidRecordException']);
+  const view = await (await startRerun(lab.sim)).play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+});
