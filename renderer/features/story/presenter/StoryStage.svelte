@@ -61,6 +61,11 @@
     shown && formatCaption(shown.step.narration, text).body,
   ]);
 
+  function goBack(): void {
+    if (isResult) rerun.isResultShown = false;
+    else void store.showPrevious();
+  }
+
   function listTopics(process: ProcessView | undefined): readonly string[] {
     const topics = process
       ? [process.settings.consumer?.topic, ...process.outputTopics]
@@ -101,12 +106,7 @@
   figure={isLive ? liveSandbox : undefined}
   bar={hasBar && !isResult ? nextBar : undefined}
 >
-  <Button
-    icon={ChevronLeft}
-    disabled={index <= 0}
-    onclick={() => (isResult ? (rerun.isResultShown = false) : store.showPrevious())}
-    >{t('presenter.back')}</Button
-  >
+  <Button icon={ChevronLeft} disabled={index <= 0} onclick={goBack}>{t('presenter.back')}</Button>
   {#if steps.length > 0 && !(isPresent && hasBar)}
     <span>{t('stepper.step', { step: index + 1, count: steps.length })}</span>
   {/if}
