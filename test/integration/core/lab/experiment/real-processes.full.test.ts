@@ -1,24 +1,22 @@
-/** Random runs with real processes, run again through the host. The full tier runs them beside a busy loop. */
+/** Random runs with real processes, run again through the host, beside a busy loop. */
 import { setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startLab } from '#core/host/start-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { formatPlayed, pressAtRandom, readLogs } from '../../../../support/lab/experiment-user.ts';
-import { sample } from '../../../../support/sample.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env['RERUN_SEEDS'] ?? '1-10').split('-').map(Number);
 const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index);
 /** A client that waits for a stopped broker never settles, and the user then presses on. */
 const POLLS_MAX = 400;
-const IS_FULL = (process.env['TEST_TIER'] ?? 'full') === 'full';
 
-test.each(sample(SEEDS, { long: 1 }))('repeats the run of seed %i', { timeout: 600_000 }, async (seed) => {
-  const busyLoop = IS_FULL ? new Worker('for (;;);', { eval: true }) : undefined;
+test.each(SEEDS)('repeats the run of seed %i', { timeout: 600_000 }, async (seed) => {
+  const busyLoop = new Worker('for (;;);', { eval: true });
   const running = await startLab({ port: 0, brokerCount: seed % 5 === 0 ? 3 : 1 });
-  onTestFinished(() => running.stop().then(() => void busyLoop?.terminate()));
+  onTestFinished(() => running.stop().then(() => void busyLoop.terminate()));
   const original = running.lab;
-  await pressAtRandom(original, seed, IS_FULL ? 25 : 8, async () => {
+  await pressAtRandom(original, seed, 25, async () => {
     for (let polls = 0, settled = 0; polls < POLLS_MAX && settled < 10; polls++) {
       await setTimeout(20);
       settled = original.recorder.findBusy() === undefined ? settled + 1 : 0;
