@@ -38,6 +38,16 @@ function listStartedSettings({ call, input }: StepAction, latest: ReadonlyMap<st
   return [first && (input.changes ?? []).reduce(applyChange, first)];
 }
 
+/** Returns the settings of the producer that a step launches, if any. `actor` has those of the client that the step names. */
+export function findLaunched(
+  { call, input }: StepAction,
+  actor: ProducerSettings | undefined,
+): ProducerSettings | undefined {
+  if (call === 'producers.start') return input;
+  if (call === 'producers.configure') return input.settings;
+  return call === 'producers.restart' || call === 'producers.startSecondInstance' ? actor : undefined;
+}
+
 /** Returns the letters of the clients that a step acts on. Those that it starts are in `started`. */
 export function listActors({ input }: StepAction): readonly string[] {
   if (input === null) return [];

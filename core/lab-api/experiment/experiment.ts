@@ -47,6 +47,16 @@ export const OUTCOME = v.object({
 /** What changed between a step and the next. Only this is compared between two runs. */
 export type Outcome = v.InferOutput<typeof OUTCOME>;
 
+const numbering = v.object({
+  /** How many values of `{x}` the producer's topic had used. */
+  letterCount: integerBetween(0, 1_000_000),
+  /** The `{x}` and the last committed `{n}` of its transactional ID. */
+  letter: v.optional(v.pipe(v.string(), v.regex(/^[a-z]\d{0,6}$/))),
+  number: v.optional(integerBetween(0, OFFSET_MAX)),
+});
+/** Where a producer's pattern continues after the lab's earlier records. That makes its keys, and so decides its partitions. */
+export type Numbering = v.InferOutput<typeof numbering>;
+
 const stepFields = {
   /** The letters of the clients that it added, in order. */
   started: list(letter),
@@ -61,6 +71,8 @@ const stepFields = {
   /** The position in the recorded history after which it began, and its time (epoch ms). Playing uses neither. */
   seq: integerBetween(0, OFFSET_MAX),
   atMs: integerBetween(0, OFFSET_MAX),
+  /** Set if it launches a producer. */
+  numbering: v.optional(numbering),
   outcome: OUTCOME,
   /** The messages that waited at its end. */
   waiting: list(messageRef),

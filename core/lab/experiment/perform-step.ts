@@ -2,7 +2,13 @@
 
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
-import { applyChange, applyChanges, toProperties } from '#core/lab-api/experiment/experiment-clients.ts';
+import {
+  applyChange,
+  applyChanges,
+  findLaunched,
+  listActors,
+  toProperties,
+} from '#core/lab-api/experiment/experiment-clients.ts';
 import type { SettingChange } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { MessageRef, StepAction, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -48,6 +54,10 @@ export async function performStep(stage: Stage, step: ExperimentStep): Promise<u
   const [letter = ''] = step.started;
   lab.processes.skipLabelsBefore(letter);
   for (const { name, replicas } of step.topics) if (replicas) lab.placements.set(name, replicas);
+  const [actor = letter] = listActors(step);
+  const launched = findLaunched(step, stage.clients.get(actor)?.settings);
+  if (launched && step.numbering)
+    lab.processes.recordNumbers.adopt(applyChanges(launched, actor, stage.changes), step.numbering);
   switch (call) {
     case 'producers.start':
       return calls[call](toSettings(stage, letter, input));

@@ -7,7 +7,7 @@ import {
   type Omission,
   STEP_ITEMS_MAX,
 } from '#core/lab-api/experiment/experiment.ts';
-import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
+import { findLaunched, findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { StepAction, StepCall, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { LIST_TOPICS_MAX } from '#core/lab-api/records/list-setting.ts';
@@ -198,6 +198,8 @@ export class Recorder {
     this.#endStep(timedOutId);
     const actors = processes.all().filter(({ id }) => processIds.includes(id));
     const step = this.#createStep(action, dateTopics(cluster, listTopicNames(action, actors)));
+    const launched = findLaunched(action, actors[0]?.settings);
+    if (launched) step.numbering = processes.recordNumbers.describe(launched);
     this.#followAutoSend(action, processIds);
     this.#skipping = /skipToTimeout|expireSession/.test(action.call) ? processIds : [];
     // Only a client of an earlier visit or of a log snapshot has no step, and those are stopped.

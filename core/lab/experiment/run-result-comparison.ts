@@ -11,20 +11,17 @@ import { PRODUCERS_MAX } from '#core/lab-api/views/delivery-views.ts';
 /** One topic in the original and in the new run. */
 type Pair = readonly [TopicResult | undefined, TopicResult | undefined];
 
-/**
- * Returns both results, narrowed to the first partition that differs or else to the most telling one.
- * @param hasOtherKeys True if the original's patterns continued earlier records, whose keys lead to other partitions.
- */
+/** Returns both results, narrowed to the first partition that differs or else to the most telling one. */
 export function compareResults(
   original: RunResult,
   repeated: RunResult,
-  { isDifferent, hasOtherKeys }: { readonly isDifferent: boolean; readonly hasOtherKeys: boolean },
+  isDifferent: boolean,
 ): Pick<ComparedResults, 'runs' | 'otherCount'> {
   const names = new Set([...repeated.topics, ...original.topics].map(({ topic }) => topic));
   const candidates = [...names].map((name) => {
     const find = ({ topics }: RunResult) => topics.find(({ topic }) => topic === name);
     const pair: Pair = [find(original), find(repeated)];
-    const isPlacedAlike = !hasOtherKeys && !pair.some((topic) => topic?.hasKeylessRecords);
+    const isPlacedAlike = !pair.some((topic) => topic?.hasKeylessRecords);
     const differs =
       isDifferent && !isEqual(pair, (topic) => [topic.tally, topic.receivedCount, listCounts(topic)]);
     const differing = differs && isPlacedAlike ? listDiffering(pair) : [];

@@ -1,6 +1,7 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { RecordName } from '#core/lab-api/views/lab-views.ts';
+import type { Numbering } from '#core/lab-api/experiment/experiment.ts';
+import type { ProducerSettings, RecordName } from '#core/lab-api/views/lab-views.ts';
 import { Checkpoint } from './checkpoint.ts';
 import type { LabProcess } from './lab-process.ts';
 
@@ -56,6 +57,20 @@ export class RecordNumbers {
     const { numbers, series } = this.#byId.get(fromId) ?? {};
     if (numbers && !this.#byId.has(toId))
       this.#byId.set(toId, { numbers: new Checkpoint(numbers.decided), series });
+  }
+
+  /** Returns where a producer with these settings would continue. */
+  describe({ topic, transactionalId: id }: ProducerSettings): Numbering {
+    const { numbers, series } = (id === null ? undefined : this.#byId.get(id)) ?? {};
+    const letter = series?.topic === topic ? series.letter : undefined;
+    return { letterCount: this.#letterCounts.get(topic) ?? 0, letter, number: numbers?.decided };
+  }
+
+  /** Takes over the result of `describe` from another lab. A transactional ID that this lab knows keeps its own progress. */
+  adopt({ topic, transactionalId: id }: ProducerSettings, { letterCount, letter, number }: Numbering): void {
+    this.reserveLetters(topic, letterCount);
+    if (id !== null && number !== undefined && !this.#byId.has(id))
+      this.restore([[id, number, letter === undefined ? undefined : { topic, letter }]]);
   }
 
   /** Marks a topic's first `count` letters as used. */

@@ -35,10 +35,7 @@ export async function readResultStep(
   const { runs, otherCount } = compareResults(
     original,
     await readRunResult(getSource(seq), recorder.read(), task, (label) => toOriginalLetter(view, label)),
-    {
-      isDifferent,
-      hasOtherKeys: experiment.omissions.includes('earlierData'),
-    },
+    isDifferent,
   );
   const drawn = [...new Set(runs.flatMap((run) => run?.topic ?? []))];
   const quoted = [...new Set([...drawn, ...listQuotedTopics(view, experiment)])];
