@@ -116,7 +116,7 @@ export const COMPARED_RESULTS = struct({
   otherCount: count,
   /** The topics that the figure or its text can quote. A name that was used again has a position for each of its topics. */
   quotedTopics: list(struct({ topic: name, seq: count })),
-  /** True if DeleteRecords removed records that the original's steps can quote. */
+  /** True if the original's steps can quote records that DeleteRecords removed, or a topic that this run never had. */
   quotesDeletedRecords: flag,
 });
 /** The data of the figure that shows an original run beside its repetition. */

@@ -60,6 +60,8 @@ export async function planRerun(
       was === undefined || transactionVersion === undefined ? null : { was, value: transactionVersion },
     unticked: experiment.steps.flatMap((_, index) => (unticked.includes(index + 1) ? index + 1 : [])),
   };
+  const { topics } = await readRunResult(source, experiment, task);
+  const used = new Set(steps.flatMap(({ step }) => step.topics.map(({ name }) => name)));
   return {
     title,
     experiment,
@@ -68,7 +70,7 @@ export async function planRerun(
     lists,
     changes,
     firstStop,
-    original: await readRunResult(source, experiment, task),
+    original: { topics: topics.filter(({ topic }) => used.has(topic)) },
   };
 }
 

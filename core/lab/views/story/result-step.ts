@@ -43,12 +43,17 @@ export async function readResultStep(
     const { headline, body } = describeRerun(view, language);
     return { headline: headline.slice(0, STORY_LIMITS.text), body: body.slice(0, STORY_LIMITS.text) };
   };
+  // The user cannot untick a topic that only the original had, so no export may quote it.
+  const isAbsent = (topic: string) =>
+    listLifetimes(history, topic, seq).every(
+      (each) => history.partitions.findCreation(topic, each.seq) === undefined,
+    );
   const results = {
     runs,
     isDifferent,
     otherCount,
     quotedTopics: quoted.flatMap((topic) => listLifetimes(history, topic, seq)),
-    quotesDeletedRecords: hasDeletedRecords(original, quoted),
+    quotesDeletedRecords: hasDeletedRecords(original, quoted) || quoted.some(isAbsent),
   };
   const step: StoryStep = {
     seq,
