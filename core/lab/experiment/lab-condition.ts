@@ -29,14 +29,26 @@ export function listWaiting(
   });
 }
 
-/** Returns the brokers that are missing from the ISR of a partition that they replicate. */
-export function listOutOfSync({ cluster: { metadata, control } }: ObservedLab): readonly number[] {
+function listReplicated({ cluster: { metadata, control } }: ObservedLab) {
   if (control?.brokers().length === 1) return [];
-  const missing = metadata
+  return metadata
     .topics()
     .flatMap(({ name }) => metadata.partitions(name))
-    .flatMap(({ replicas, isr }) => replicas.filter((nodeId) => !isr.includes(nodeId)));
+    .filter(({ replicas }) => replicas.length > 1);
+}
+
+/** Returns the brokers that are missing from the ISR of a partition that they replicate. */
+export function listOutOfSync(lab: ObservedLab): readonly number[] {
+  const missing = listReplicated(lab).flatMap(({ replicas, isr }) =>
+    replicas.filter((nodeId) => !isr.includes(nodeId)),
+  );
   return [...new Set(missing)].sort();
+}
+
+/** Returns true if the brokers that were out of sync in another lab are so here. That lab can have had more topics. */
+export function hasIsrsOf(lab: ObservedLab, outOfSync: readonly number[] = []): boolean {
+  const replicating = new Set(listReplicated(lab).flatMap(({ replicas }) => replicas));
+  return String(listOutOfSync(lab)) === String(outOfSync.filter((nodeId) => replicating.has(nodeId)));
 }
 
 /**

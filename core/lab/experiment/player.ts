@@ -12,7 +12,7 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
-import { listOutOfSync, listWaiting } from './lab-condition.ts';
+import { hasIsrsOf, listWaiting } from './lab-condition.ts';
 import { addOutcomes, hasReached, isSameOutcome, NO_OUTCOME, renameClients } from './outcome.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
 import type { Rerun, RerunPlan } from './rerun.ts';
@@ -208,8 +208,8 @@ export class Player implements Rerun {
   /** @param begun Set if the user or a timer has already begun the step. */
   async #play(begun?: Begun): Promise<void> {
     const { number, step } = this.#next as RerunPlan['steps'][number];
-    const outOfSync = this.plan.steps[this.#played.length - 1]?.step.outOfSync ?? [];
-    if (!this.#isChanged && !isSameData(listOutOfSync(this.#lab), outOfSync)) this.#hasOtherTimeouts = true;
+    const outOfSync = this.plan.steps[this.#played.length - 1]?.step.outOfSync;
+    if (!this.#isChanged && !hasIsrsOf(this.#lab, outOfSync)) this.#hasOtherTimeouts = true;
     this.#expected = addOutcomes(this.#expected, step.outcome);
     let reason: Message | undefined;
     if (begun === undefined) {
@@ -315,7 +315,7 @@ export class Player implements Rerun {
     const isReached = () =>
       hasReached(this.#observed, this.#expected) &&
       listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
-    const hasIsrs = () => isSameData(listOutOfSync(lab), step.outOfSync ?? []);
+    const hasIsrs = () => hasIsrsOf(lab, step.outOfSync);
     return this.#waitUntil(
       (isQuiet) => {
         if (this.#deliverUnnamed(step)) return false;
