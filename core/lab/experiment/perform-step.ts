@@ -1,5 +1,6 @@
 /** Performs one step of an experiment in a lab, through the same handlers as the window's commands. */
 
+import { describeError } from '#core/base/message.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import {
@@ -79,8 +80,15 @@ export async function performStep(stage: Stage, step: ExperimentStep): Promise<u
       return startSecondInstance(stage, letter, getClient(stage, input.process));
     case 'topics.create':
       return step.origin === 'earlier' && lab.cluster.metadata.topic(input.topic) ? null : calls[call](input);
-    case 'topics.configure':
     case 'topics.rollSegment':
+      try {
+        return await calls[call]({ ...input, isConfirmed: true });
+      } catch (error) {
+        // The original's segment had earlier records, or keyless ones that went to another partition this time.
+        if (describeError(error).key === 'lab.emptySegment') return null;
+        throw error;
+      }
+    case 'topics.configure':
     case 'topics.cleanLog':
       return calls[call]({ ...input, isConfirmed: true } as never);
     case 'sandbox.unload':
