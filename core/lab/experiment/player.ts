@@ -1,7 +1,8 @@
 import { sleep } from '#core/base/clock.ts';
-import type { Message } from '#core/base/message.ts';
+import { type Message, verbatim } from '#core/base/message.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
+import { describeOmission } from '#core/lab-api/experiment/describe-steps.ts';
 import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
@@ -17,6 +18,7 @@ import { addOutcomes, hasReached, isSameOutcome, NO_OUTCOME, renameClients } fro
 import { findMessage, performStep, type Stage } from './perform-step.ts';
 import type { Rerun, RerunPlan } from './rerun.ts';
 import { isSameData } from './same-data.ts';
+import { findUnrepeatedCause } from './unrepeated-cause.ts';
 
 const POLL_MS = 10;
 /**
@@ -225,10 +227,14 @@ export class Player implements Rerun {
       if (!this.#isChanged) reason ??= labMessage('lab.rerun.stalled');
     }
     if (!this.#isActive) return;
-    this.#played.push({ number, ...this.#compare(step, isUnneeded ? undefined : reason, isUnneeded) });
+    this.#played.push({
+      number,
+      ...this.#compare(number, step, isUnneeded ? undefined : reason, isUnneeded),
+    });
   }
 
   #compare(
+    number: number,
     step: ExperimentStep,
     reason: Message | undefined,
     isUnneeded: boolean,
@@ -251,8 +257,13 @@ export class Player implements Rerun {
     if (reason === undefined && isSame) return { step, outcome: this.#latest, status: agreed };
     // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
     const isDifference = !isSame && (reason === undefined || this.#isChanged);
-    const status = isTiming ? 'timing' : isDifference ? 'differs' : 'skipped';
-    return { step: { ...step, outcome: expected }, outcome, status, reason };
+    const cause =
+      isDifference && !isTiming && findUnrepeatedCause(this.plan.experiment, number, this.#isChanged);
+    const status = isTiming ? 'timing' : isDifference && !cause ? 'differs' : 'skipped';
+    const told = cause
+      ? verbatim(`Its outcome cannot be compared. ${describeOmission(cause, 'en')}`)
+      : reason;
+    return { step: { ...step, outcome: expected }, outcome, status, reason: told };
   }
 
   /** Returns true for a message, which the other protocol may lack, and for a consumer's commit, which markers alone can make available. */
