@@ -6,6 +6,13 @@ import { describeOmission } from '#core/lab-api/experiment/describe-steps.ts';
 import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
+import {
+  addOutcomes,
+  hasReached,
+  isSameOutcome,
+  NO_OUTCOME,
+  renameClients,
+} from '#core/lab-api/experiment/outcome.ts';
 import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
@@ -14,7 +21,6 @@ import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
 import { hasIsrsOf, listWaiting } from './lab-condition.ts';
-import { addOutcomes, hasReached, isSameOutcome, NO_OUTCOME, renameClients } from './outcome.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
 import type { Rerun, RerunPlan } from './rerun.ts';
 import { isSameData } from './same-data.ts';

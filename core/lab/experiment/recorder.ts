@@ -8,6 +8,7 @@ import {
   STEP_ITEMS_MAX,
 } from '#core/lab-api/experiment/experiment.ts';
 import { findLaunched, findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
+import { addOutcomes, isSameOutcome, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import type { StepAction, StepCall, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { LIST_TOPICS_MAX } from '#core/lab-api/records/list-setting.ts';
@@ -16,7 +17,6 @@ import { describeFailure } from '../describe-failure.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { ClusterTopic } from '../sources/cluster.ts';
 import { listBusyClients, listOutOfSync, listWaiting } from './lab-condition.ts';
-import { addOutcomes, isSameOutcome, NO_OUTCOME } from './outcome.ts';
 import { type OutcomeListener, OutcomeTracker } from './outcome-tracker.ts';
 import { dateTopics, listTopicNames, toCreation } from './step-topics.ts';
 

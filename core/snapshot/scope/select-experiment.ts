@@ -10,6 +10,7 @@ import type {
   Omission,
 } from '#core/lab-api/experiment/experiment.ts';
 import { listActors } from '#core/lab-api/experiment/experiment-clients.ts';
+import { addOutcomes } from '#core/lab-api/experiment/outcome.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { formatExperiment, parseExperiment } from '../archive/stored-experiment.ts';
 import type { SnapshotHistory } from '../archive/write-archive.ts';
@@ -84,6 +85,7 @@ class StepSelector {
       if (isKept) this.#kept.push(narrowed);
       const isWhole = isKept && narrowed.started.length === step.started.length;
       isPartial ||= !isWhole && (!filter?.start || isOwn(step));
+      if (!isKept && !isLate && this.#continueLast(narrowed)) continue;
       // What follows depends on a step that is left out, so it would have other outcomes.
       if (!isKept && hasEffect(narrowed)) {
         isPartial = true;
@@ -100,6 +102,23 @@ class StepSelector {
     );
     if (isPartial) omissions.add('unexported');
     return { ...this.#experiment, transactionVersion, steps, omissions: [...omissions] };
+  }
+
+  /** Gives the time of a step that is left out to the last kept one, if it only finished that one's work. Returns true if so. */
+  #continueLast({ outcome, waiting, outOfSync, busy }: ExperimentStep): boolean {
+    const last = this.#kept.at(-1);
+    const isFinishing = [...outcome.records, ...outcome.errors].every(({ process }) =>
+      last?.busy?.includes(process),
+    );
+    if (!last?.busy || !isFinishing || outcome.fenced.length > 0) return false;
+    this.#kept.splice(-1, 1, {
+      ...last,
+      outcome: addOutcomes(last.outcome, outcome),
+      waiting,
+      outOfSync,
+      busy,
+    });
+    return true;
   }
 
   #listTopics({ topics, seq }: ExperimentStep): readonly UsedTopic[] {
@@ -203,6 +222,8 @@ class StepSelector {
       topics,
       started: step.started.filter(has),
       waiting: step.waiting.filter(isOwn),
+      // An empty list stands for a command that had not returned.
+      busy: step.busy?.length === 0 || step.busy?.some(has) ? step.busy.filter(has) : undefined,
       outcome: {
         records,
         errors: step.outcome.errors.filter(isOwn),

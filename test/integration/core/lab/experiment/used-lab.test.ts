@@ -143,3 +143,37 @@ test.each([
   expect(text.includes('secret')).toBe(false);
   expect(text.includes('quotedTopics')).toBe(hasResult);
 });
+
+test('keeps the steps after a retry that came while the user worked on another topic', async () => {
+  const lab = new StepLab(await SimLab.start(1));
+  await add(lab, AT_LEAST_ONCE);
+  await lab.press('faults.add', LOST_ACK);
+  await lab.press('producers.send', A);
+  await lab.press('topics.create', { topic: 'payroll', partitions: 1 });
+  await lab.think(10_000);
+  await lab.press('producers.send', A);
+  const { view } = await playExport(lab, ['orders']);
+  expect(view, formatPlayed(view)).toMatchObject({ stepCount: 4, end: { verdict: 'same' } });
+  const settings = [{ ...A, key: 'enable.idempotence', value: 'true' }];
+  const { played } = (await playExport(lab, ['orders'], { settings })).view;
+  expect(played.map(({ status }) => status)).toEqual(['same', 'same', 'differs', 'same']);
+});
+
+test('finds the first difference although a client of another topic was at work', async () => {
+  const lab = new StepLab(await SimLab.start(1));
+  await add(lab, { topic: 'payroll' });
+  await lab.press('faults.add', {
+    match: { api: 'Produce', topic: 'payroll' },
+    action: { kind: 'error', error: 'NOT_ENOUGH_REPLICAS' },
+    when: { kind: 'always' },
+  });
+  await lab.press('producers.send', A);
+  await add(lab, AT_LEAST_ONCE);
+  await lab.press('faults.add', { ...LOST_ACK, match: { api: 'Produce', topic: 'orders' } });
+  await lab.press('producers.send', B);
+  await lab.think(4_000);
+  await lab.press('producers.send', B);
+  const settings = [{ ...B, key: 'enable.idempotence', value: 'true' }];
+  const { played } = (await playExport(lab, ['orders'], { settings })).view;
+  expect(played.map(({ status }) => status)).toEqual(['same', 'same', 'differs', 'same']);
+});

@@ -1,10 +1,5 @@
 /** Adds up and compares outcomes. They are changes, so those of consecutive steps add up to that of both. */
-import {
-  OUTCOME_LABELS_MAX,
-  type Outcome,
-  type RecordChange,
-  STEP_ITEMS_MAX,
-} from '#core/lab-api/experiment/experiment.ts';
+import { OUTCOME_LABELS_MAX, type Outcome, type RecordChange, STEP_ITEMS_MAX } from './experiment.ts';
 
 export const NO_OUTCOME: Outcome = { records: [], errors: [], fenced: [] };
 
