@@ -167,7 +167,7 @@ describe('the result', () => {
     expect(JSON.stringify(views).length).toBeLessThan(50_000);
   });
 
-  it('leaves out the earlier records of a used lab, whose keys went to other partitions', async () => {
+  it('leaves out the earlier records of a used lab', async () => {
     const original = await record((user) => user.fenceZombie(), { partitions: 3 });
     await original.relaunch();
     await original.call('producers.restart', { process: 'B' });
