@@ -2,7 +2,7 @@
 import { joinFirst } from '#core/base/join-first.ts';
 import type { ScenarioLanguage } from '../views/scenario-text.ts';
 import { contrastOutcomes } from './describe-outcomes.ts';
-import { describeStep } from './describe-steps.ts';
+import { describeStep, hasOtherSteps } from './describe-steps.ts';
 import { listActors } from './experiment-clients.ts';
 import type { PlayedStep, RerunChanges, RerunView } from './experiment-contract.ts';
 import { formatText, type TextParams } from './experiment-text.ts';
@@ -12,6 +12,7 @@ type Change = { readonly kind: 'setting' | 'version' | 'unticked' | 'added'; rea
 
 /** The room in the headline of a slide and in one line of its body, in small Latin letters. */
 const ROOM = { headline: 64, line: 120 };
+const CONSUMER_KEYS = ['isolation.level', 'group.id'];
 const NAME_LENGTH_MAX = 40;
 const VALUE_LENGTH_MAX = 24;
 /**
@@ -39,7 +40,7 @@ export function describeRerun(
   const blame = (kind: Change['kind'] | 'count', params: TextParams) =>
     formatText(language, 'headline.changed', {
       cause: formatText(language, `cause.${kind}`, params),
-      verdict,
+      claim: verdict === 'same' ? limitSameness(result.changes) : verdict,
     });
   const named =
     isCaused && changes.length === 1
@@ -60,6 +61,12 @@ export function describeRerun(
       : formatText(language, `headline.${verdict}`),
     body: body ?? shorten(bodies.at(-1) ?? '', 2 * ROOM.line),
   };
+}
+
+/** Returns how much the verdict `same` says. Neither a step that only one run has nor what consumers read is compared. */
+function limitSameness(changes: RerunChanges): 'same' | 'sameSteps' | 'sameWrites' {
+  if (hasOtherSteps(changes)) return 'sameSteps';
+  return changes.settings.some(({ key }) => CONSUMER_KEYS.includes(key)) ? 'sameWrites' : 'same';
 }
 
 function listChanges(
@@ -86,14 +93,14 @@ function listChanges(
 }
 
 function explainVerdict(result: Result, detail: Detail, language: ScenarioLanguage): string[] {
-  const { played, end } = result;
+  const { changes, played, end } = result;
   const nameStep = ({ number, step }: PlayedStep, hasName: boolean) =>
     formatText(language, 'step', {
       number,
       hasName,
-      name: shorten(describeStep(step, language), NAME_LENGTH_MAX),
+      name: shorten(describeStep(step, language, hasOtherSteps(changes)), NAME_LENGTH_MAX),
     });
-  if (end?.verdict === 'same') return [formatText(language, 'same')];
+  if (end?.verdict === 'same') return [formatText(language, limitSameness(changes))];
   if (end === null || end.verdict === 'incomplete') {
     const failed = played.find(({ status, reason }) => status === 'skipped' || reason !== undefined);
     return failed ? [formatText(language, 'incomplete', { step: nameStep(failed, true) })] : [];

@@ -5,12 +5,20 @@ import type { ScenarioLanguage } from '../views/scenario-text.ts';
 import { contrastOutcomes, nameRecords } from './describe-outcomes.ts';
 import type { ExperimentStep, MissingReason, Omission } from './experiment.ts';
 import { findStepList, listActors } from './experiment-clients.ts';
-import type { PlayedStep } from './experiment-contract.ts';
+import type { PlayedStep, RerunChanges } from './experiment-contract.ts';
 import { formatText, type TextParams } from './experiment-text.ts';
 import type { StepInput } from './step-inputs.ts';
 
-/** Returns what a step does, such as "A sends ORD-1001 and ORD-1002". */
-export function describeStep(step: ExperimentStep, language: ScenarioLanguage): string {
+/** Returns true if a run lacks steps of its original, or has more. */
+export function hasOtherSteps({ unticked, addedCount }: RerunChanges): boolean {
+  return unticked.length + addedCount > 0;
+}
+
+/**
+ * Returns what a step does, such as "A sends ORD-1001 and ORD-1002".
+ * @param isShifted Whether the steps before it have changed. A send takes its client's next records, so they are then only counted.
+ */
+export function describeStep(step: ExperimentStep, language: ScenarioLanguage, isShifted = false): string {
   const actors = [...new Set(listActors(step))];
   const clients = {
     process: joinFirst(actors, 4),
@@ -23,12 +31,17 @@ export function describeStep(step: ExperimentStep, language: ScenarioLanguage): 
   return formatText(language, step.call, {
     ...Object.fromEntries(fields),
     ...clients,
-    ...deriveParams(step, clients, language),
+    ...deriveParams(step, clients, language, isShifted),
   });
 }
 
 /** Returns the parameters of a step's text that are no fields of its input. */
-function deriveParams(step: ExperimentStep, clients: TextParams, language: ScenarioLanguage): TextParams {
+function deriveParams(
+  step: ExperimentStep,
+  clients: TextParams,
+  language: ScenarioLanguage,
+  isShifted: boolean,
+): TextParams {
   switch (step.call) {
     case 'lab.setTransactionVersion':
       return { version: `TV${step.input.transactionVersion}` };
@@ -36,7 +49,9 @@ function deriveParams(step: ExperimentStep, clients: TextParams, language: Scena
       // Only the outcome names the records, so those that no broker stored during the step stay unnamed.
       const [row, ...others] = step.outcome.records.filter(({ process }) => process === step.input.process);
       const isNamed = row !== undefined && others.length === 0 && row.count > 0 && !row.isUncounted;
-      return isNamed ? { count: row.count, records: nameRecords(row, language) } : { count: 0 };
+      return isNamed
+        ? { count: row.count, records: nameRecords(isShifted ? { ...row, labels: [] } : row, language) }
+        : { count: 0 };
     }
     case 'producers.setRecords':
       return { count: findStepList(step)?.count ?? 0 };

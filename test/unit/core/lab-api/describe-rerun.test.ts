@@ -161,6 +161,34 @@ describe('the last slide', () => {
     `);
   });
 
+  it.each([{ unticked: [4] }, { addedCount: 1 }])(
+    'does not call runs with other steps alike: %j',
+    (changes) => {
+      const [headline, body, koreanHeadline, koreanBody] = tell('same', changes, []);
+      expect(headline).toMatch(/, the repeated steps end as before\.$/);
+      expect(body).toMatch(/^Only the steps that both runs have are compared/);
+      expect(koreanHeadline).toContain('반복한 단계');
+      expect(koreanBody).not.toContain('차이가 없습니다');
+    },
+  );
+
+  it('does not claim that a changed consumer read the same records', () => {
+    const setting = {
+      process: 'B',
+      key: 'isolation.level',
+      was: 'read_committed',
+      value: 'read_uncommitted',
+    };
+    const [headline, body] = tell('same', { settings: [setting] }, []);
+    expect(headline).toBe('With another isolation.level for B, the writes are the same.');
+    expect(body).toMatch(/What consumers read is not compared\.$/);
+  });
+
+  it('does not name the original’s records in a step that may have sent others', () => {
+    const played = [differ(7, 'producers.send', toRows({ copies: 2 }), toRows({ labels: ['o-0'] }))];
+    expect(tell('differs', { unticked: [4] }, played)[1]).toContain('step 7 (A sends 1 record)');
+  });
+
   it('gives no cause if nothing was changed', () => {
     expect(tell('differs', {}, ZOMBIE)[0]).toBe('Nothing was changed, but the result differs.');
   });
