@@ -86,6 +86,32 @@ test('the bar plays an experiment, keeps a press while it waits, and reports a d
   });
 });
 
+test('a run without one of its sends names no wrong record, and cannot lose its later steps unnoticed', async ({
+  page,
+  lab,
+}) => {
+  const [ui, guide] = [new LabPage(page), new RecipePage(page)];
+  const dialog = page.getByRole('dialog');
+  const steps = dialog.getByRole('checkbox');
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const a = await ui.addProducer();
+  for (const key of ['x-1', 'x-2']) {
+    await a.press('Send');
+    await expect(page.getByRole('gridcell', { name: key })).toBeVisible();
+  }
+  await ui.button('Run again').click();
+  await steps.nth(1).uncheck();
+  await expect(steps.nth(1)).toHaveAccessibleName(/^2 A sends/);
+  await expect.soft(steps.last()).toHaveAccessibleName(/^3 A sends 1 record/);
+  await Promise.all([page.waitForEvent('load'), ui.button('Start').click()]);
+  await expect.soft(guide.bar).toContainText(/Step 3 of 3\s*A sends 1 record/);
+  await expect.soft(page.getByRole('button', { name: /^Source / })).toContainText('Temporary lab');
+
+  await ui.button('Run again').click();
+  await expect(dialog.getByRole('region', { name: 'Not repeated' })).toContainText('from step 3 on');
+});
+
 test('the bar reports a new timeout at once, and the last slide follows with the same key', {
   tag: '@full',
 }, async ({ page, lab }) => {

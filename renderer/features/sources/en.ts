@@ -25,6 +25,7 @@ export const sourcesEn = {
   'source.kind.directory': 'Log files',
   'source.kind.snapshot': 'Log snapshot',
   'source.kind.remote': 'Remote cluster',
+  'source.temporaryLab': 'Temporary lab',
   'source.lab.hint': 'The built-in broker',
   'source.run.hint': 'Kept until the next lesson runs',
   'source.directory.hint': 'Kafka log files, read-only',

@@ -26,6 +26,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.kind.directory': '로그 파일',
   'source.kind.snapshot': '로그 스냅샷',
   'source.kind.remote': '원격 클러스터',
+  'source.temporaryLab': '임시 실습 환경',
   'source.lab.hint': '내장 브로커',
   'source.run.hint': '다음 레슨을 실행할 때까지 보관',
   'source.directory.hint': 'Kafka 로그 파일, 읽기 전용',

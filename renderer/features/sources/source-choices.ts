@@ -40,7 +40,7 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
     }),
   });
   const choices: SourceChoice[] = [
-    { ...toCluster('lab'), title: t('source.kind.lab'), hint: t('source.lab.hint'), icon: Fence },
+    { ...toCluster('lab'), title: nameLab(labWindow, t), hint: t('source.lab.hint'), icon: Fence },
   ];
   if (source.kind === 'run') {
     const labels = { title: t('source.kind.run'), hint: t('source.run.hint') };
@@ -91,7 +91,15 @@ export function listSavedRuns(labWindow: LabWindow, t: Translator['t']) {
 /** Returns the name of the selected source. */
 export function formatSourceName(labWindow: LabWindow, t: Translator['t']): string {
   const { view, name, kind } = labWindow.source;
-  return (view && findRunTitle(labWindow, view.filePath, t)) ?? name ?? t(`source.kind.${kind}`);
+  return (
+    (view && findRunTitle(labWindow, view.filePath, t)) ??
+    name ??
+    (kind === 'lab' ? nameLab(labWindow, t) : t(`source.kind.${kind}`))
+  );
+}
+
+function nameLab({ session }: LabWindow, t: Translator['t']): string {
+  return t(session.lab?.snapshotCopy ? 'source.temporaryLab' : 'source.kind.lab');
 }
 
 function findRunTitle({ opener }: LabWindow, filePath: string, t: Translator['t']): string | undefined {

@@ -13,7 +13,7 @@
   const name = $derived(copy.title || copy.name);
   const heading = $derived(
     copy.isRerun
-      ? [t('copy.banner.rerun'), name].filter(Boolean).join(': ')
+      ? [t('source.temporaryLab'), name].filter(Boolean).join(': ')
       : t('copy.banner', { name: copy.name }),
   );
   let isDescribing = $state(false);

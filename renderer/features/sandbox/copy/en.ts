@@ -22,7 +22,6 @@ export const copyEn = {
   'copy.impossible': 'The sandbox cannot continue from this snapshot.',
   'copy.copying': 'Copying the logs',
   'copy.banner': 'Temporary copy of {name}',
-  'copy.banner.rerun': 'Temporary lab',
   'copy.banner.hint':
     'When you return to your lab or quit Fencepost, your work is saved as a run in the Source menu.',
   'copy.showDescription': 'Description',

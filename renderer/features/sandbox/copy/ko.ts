@@ -22,7 +22,6 @@ export const copyKo: Record<keyof typeof copyEn, string> = {
   'copy.impossible': '이 스냅샷은 샌드박스에서 이어 할 수 없습니다.',
   'copy.copying': '로그 복사 중',
   'copy.banner': '{name}의 임시 복사본',
-  'copy.banner.rerun': '임시 실습 환경',
   'copy.banner.hint':
     '내 실습 환경으로 돌아가거나 앱을 종료하면 작업 내용이 저장되어 소스 메뉴에 나타납니다.',
   'copy.showDescription': '설명',

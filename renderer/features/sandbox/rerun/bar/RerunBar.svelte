@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The experiment that the lab plays: its next step and what went differently or, at its end, the verdict with its buttons. */
   import { describeRerun } from '#core/lab-api/experiment/describe-rerun.ts';
-  import { describePlayed, describeStep } from '#core/lab-api/experiment/describe-steps.ts';
+  import { describePlayed, describeStep, hasOtherSteps } from '#core/lab-api/experiment/describe-steps.ts';
   import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
   import { useLabWindow } from '../../../../app/lab-window.svelte.ts';
   import { useText } from '../../../../i18n/use-text.svelte.ts';
@@ -48,7 +48,7 @@
   {:else}
     <span class="step">
       {#if next}
-        {@const step = describeStep(next.step, text.language)}
+        {@const step = describeStep(next.step, text.language, hasOtherSteps(view.changes))}
         <b>{t('stepper.step', { step: next.number, count: view.stepCount })}</b>
         <span class="truncate" title={step}>{step}</span>
         {#if rerun.isBusy}

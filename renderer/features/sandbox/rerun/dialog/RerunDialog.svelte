@@ -13,12 +13,14 @@
   import ErrorBlock from '../../../../ui/ErrorBlock.svelte';
   import Dialog from '../../../../ui/overlays/Dialog.svelte';
   import { formatSourceName } from '../../../sources/source-choices.ts';
+  import { useRerun } from '../bar/rerun-store.svelte.ts';
   import ClientChanges from './ClientChanges.svelte';
   import { RerunForm } from './rerun-form.svelte.ts';
   import StepList from './StepList.svelte';
 
   const labWindow = useLabWindow();
   const { panels, session, snapshots, cursor } = labWindow;
+  const rerun = useRerun();
   const text = useText();
   const { t } = text;
   const source = $derived(panels.rerun?.source);
@@ -28,6 +30,13 @@
     query.result && 'experiment' in query.result ? new RerunForm(query.result.experiment) : undefined,
   );
   const title = $derived(snapshots.draft.text.title.trim() || (source ? formatSourceName(labWindow, t) : ''));
+  const omissions = $derived([
+    // The current run has only the steps that have been played.
+    ...(source === undefined && rerun.view?.next
+      ? [t('rerunDialog.unplayed', { number: rerun.view.next.number })]
+      : []),
+    ...(form?.experiment.omissions ?? []).map((omission) => describeOmission(omission, text.language)),
+  ]);
   const close = () => (panels.rerun = null);
   /** The experiment can arrive after the dialog has placed the focus. */
   const focus = (button: HTMLElement) => button.focus();
@@ -106,12 +115,12 @@
             {@render protocol(form)}
           </div>
         </div>
-        {#if form.experiment.omissions.length > 0}
+        {#if omissions.length > 0}
           <section aria-label={t('rerunDialog.omissions')}>
             <b>{t('rerunDialog.omissions')}</b>
             <ul>
-              {#each form.experiment.omissions as omission}
-                <li>{describeOmission(omission, text.language)}</li>
+              {#each omissions as omission}
+                <li>{omission}</li>
               {/each}
             </ul>
           </section>

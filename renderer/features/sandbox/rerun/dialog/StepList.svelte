@@ -12,6 +12,7 @@
   const { t } = text;
   const id = $props.id();
   const firstStop = $derived(form.firstStop);
+  const firstLeftOut = $derived(Math.min(...form.leftOut.keys()));
 </script>
 
 <div class="steps" {@attach (list) => attachRovingTabindex(list, {}, 'input')}>
@@ -40,7 +41,9 @@
                 onchange={() => form.unticked.delete(number) || form.unticked.add(number)}
               >
               <span class="number mono">{number}</span>
-              <span class="space action">{describeStep(step, text.language)}</span>
+              <span class="space action"
+                >{describeStep(step, text.language, cause === undefined && number > firstLeftOut)}</span
+              >
               {#if number === firstStop}
                 <span class="mark">{t('rerunDialog.stopsHere')}</span>
               {/if}

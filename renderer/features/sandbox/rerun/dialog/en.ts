@@ -11,6 +11,8 @@ export const rerunDialogEn = {
   'rerunDialog.setup.hint': 'This step creates something that the lab already had when the run began.',
   'rerunDialog.leftOut': 'left out, because step {number} is unticked',
   'rerunDialog.omissions': 'Not repeated',
+  'rerunDialog.unplayed':
+    'The experiment has not been played from step {number} on, so those steps are not listed. To repeat all of it, open the original run from the Source menu.',
   'rerunDialog.change': 'Change something, if you like',
   'rerunDialog.unset': '{key} is not set',
   'rerunDialog.was': 'was {value}',

@@ -13,6 +13,8 @@ export const rerunDialogKo: Record<keyof typeof rerunDialogEn, string> = {
   'rerunDialog.setup.hint': '실행을 시작할 때 이미 있던 토픽이나 클라이언트를 만드는 단계입니다.',
   'rerunDialog.leftOut': '{number}단계를 해제해서 함께 제외됨',
   'rerunDialog.omissions': '반복하지 않는 것',
+  'rerunDialog.unplayed':
+    '실험의 {number}단계부터는 아직 실행하지 않아 목록에 없습니다. 전체를 반복하려면 소스 메뉴에서 원래 실행을 여세요.',
   'rerunDialog.change': '원하면 설정을 바꿔 보세요',
   'rerunDialog.unset': '{key} 설정 안 함',
   'rerunDialog.was': '원래 값: {value}',
