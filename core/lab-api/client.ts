@@ -23,6 +23,7 @@ const OTHER_CLUSTER_COMMANDS: readonly CallName[] = [
   'lab.setTransactionVersion',
   'transactions.skipToTimeout',
   'doctor.abort',
+  'experiments.next',
 ];
 
 /** Returns whether a call acts on the cluster or its clients. A window that shows an earlier position does not make such calls. */

@@ -135,6 +135,13 @@ export const labMessage = defineMessages({
   'lab.rerun.badValue': 'The value of {key} is not valid for {process}.',
   'lab.rerun.rejected': '{process} would not start with these settings. {reason}',
   'lab.rerun.noMessage': 'No such {api} message is waiting.',
+  'lab.rerun.external':
+    'Its outcome cannot be compared, because an external program took part in the original run.',
+  'lab.rerun.doctor':
+    'Its outcome cannot be compared, because Doctor aborted a transaction in the original run.',
+  'lab.rerun.earlierData':
+    'Its outcome cannot be compared, because the topics of the original run had earlier data.',
+  'lab.rerun.overfull': 'The logs of the temporary lab exceeded 1 GiB, so its clients were killed.',
   'lab.rerun.stalled': 'The clients were still waiting long after the step had ended in the original run.',
   'lab.copy.noLogs': 'The snapshot contains no logs.',
   'lab.copy.corrupt': 'The snapshot’s logs or topic settings are corrupt or incomplete.',

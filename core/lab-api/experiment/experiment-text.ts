@@ -76,7 +76,7 @@ const en = {
   'contrast.before': 'Originally, {before}, but not this time.',
   'contrast.now': 'Only this time, {now}.',
   'played.timing': 'This depends on timing, such as a timeout or the pace of the steps.',
-  'played.skipped': 'This step was skipped.',
+  'played.skipped': 'This step could not be repeated.',
   'played.unneeded': 'This run has no such message, so the step was not needed.',
 
   'omission.external': 'What external programs did is not repeated.',
@@ -125,7 +125,7 @@ const en = {
   later: 'Then {step} differs. {contrast}',
   'timeout.new': '{timeout} ran out for {process} before step {number}, in this run only.',
   'timeout.old': '{timeout} ran out for {process} at step {number}, in the original run only.',
-  incomplete: 'It failed at {step}, which could not be performed or did not finish.',
+  incomplete: 'It failed at {step}, which could not be repeated.',
 };
 
 /** The keys of the texts. Those of steps are their calls. */
@@ -204,7 +204,7 @@ const ko: Record<ExperimentTextKey, string> = {
   'contrast.before': '원래는 {before}지만, 이번에는 그렇지 않았습니다.',
   'contrast.now': '원래와 달리 {now}습니다.',
   'played.timing': '타임아웃이나 단계를 진행하는 속도 같은 타이밍에 따라 달라지는 결과입니다.',
-  'played.skipped': '이 단계는 건너뛰었습니다.',
+  'played.skipped': '이 단계는 그대로 반복하지 못했습니다.',
   'played.unneeded': '이번 실행에는 해당 메시지가 없어 이 단계가 필요하지 않았습니다.',
 
   'omission.external': '외부 프로그램이 한 일은 반복하지 않습니다.',
@@ -251,7 +251,7 @@ const ko: Record<ExperimentTextKey, string> = {
   later: '{step}도 다릅니다. {contrast}',
   'timeout.new': '이번 실행에서만 {number}단계 전에 {process}의 {timeout:이/가} 지났습니다.',
   'timeout.old': '원래 실행에서만 {number}단계에서 {process}의 {timeout:이/가} 지났습니다.',
-  incomplete: '{step}에서 실패했습니다. 이 단계를 수행할 수 없었거나 단계가 끝나지 않았습니다.',
+  incomplete: '{step}에서 실패했습니다. 이 단계를 그대로 반복하지 못했습니다.',
 };
 
 export type TextParams = { readonly [name: string]: string | number | boolean };

@@ -98,3 +98,11 @@ function hasCaughtUp(
     return (position ?? log?.logStartOffset ?? 0) >= (end ?? 0);
   });
 }
+
+/** Returns the size of all logs in bytes, counting each replica. */
+export function measureLogs({ cluster: { metadata } }: ObservedLab): number {
+  return metadata
+    .topics()
+    .flatMap(({ name }) => metadata.partitions(name))
+    .reduce((sum, { sizeBytes, replicas }) => sum + sizeBytes * replicas.length, 0);
+}

@@ -1,8 +1,7 @@
-import { sleep } from '#core/base/clock.ts';
-import { type Message, verbatim } from '#core/base/message.ts';
+import { repeat, sleep } from '#core/base/clock.ts';
+import type { Message } from '#core/base/message.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
-import { describeOmission } from '#core/lab-api/experiment/describe-steps.ts';
 import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
@@ -20,13 +19,15 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
-import { hasIsrsOf, listWaiting } from './lab-condition.ts';
+import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
 import type { Rerun, RerunPlan } from './rerun.ts';
 import { isSameData } from './same-data.ts';
 import { findUnrepeatedCause } from './unrepeated-cause.ts';
 
 const POLL_MS = 10;
+/** An experiment from a file can turn retention off and start an auto-send. */
+const LOG_LIMIT = { bytes: 2 ** 30, checkMs: 500 };
 /**
  * How long a settled lab may take to show an expected outcome, because a request without a waiting sender keeps nothing busy. It is
  * short where another outcome is likely.
@@ -73,6 +74,7 @@ export class Player implements Rerun {
   #isPaced = false;
   #hasOtherTimeouts = false;
   #hasStalled = false;
+  #isOverfull = false;
   #addedCount = 0;
   #newTimeout: RerunView['newTimeout'] = null;
   #end: RerunView['end'] = null;
@@ -95,6 +97,7 @@ export class Player implements Rerun {
       onStep: (step, begun) => this.#onStep(step, begun),
       onOutcome: (change) => this.#onOutcome(change),
     };
+    lab.scope.add(repeat(lab.clock, LOG_LIMIT.checkMs, () => this.#limitLogs()));
     this.#run(async () => {
       while (this.#isActive && (this.#next?.number ?? Infinity) < plan.firstStop) await this.#play();
     });
@@ -143,6 +146,12 @@ export class Player implements Rerun {
 
   get #isLikelyDifferent(): boolean {
     return this.#isChanged || this.#judge() !== 'same';
+  }
+
+  #limitLogs(): void {
+    if (this.#isOverfull || !this.#isActive || measureLogs(this.#lab) <= LOG_LIMIT.bytes) return;
+    this.#isOverfull = true;
+    for (const client of this.#lab.processes.all()) void client.kill();
   }
 
   #run(play: () => Promise<void>): void {
@@ -216,6 +225,11 @@ export class Player implements Rerun {
   /** @param begun Set if the user or a timer has already begun the step. */
   async #play(begun?: Begun): Promise<void> {
     const { number, step } = this.#next as RerunPlan['steps'][number];
+    if (this.#isOverfull) {
+      const reason = labMessage('lab.rerun.overfull');
+      this.#played.push({ number, step, outcome: NO_OUTCOME, status: 'skipped', reason });
+      return;
+    }
     const outOfSync = this.plan.steps[this.#played.length - 1]?.step.outOfSync;
     if (!this.#isChanged && !hasIsrsOf(this.#lab, outOfSync)) this.#hasOtherTimeouts = true;
     this.#expected = addOutcomes(this.#expected, step.outcome);
@@ -233,6 +247,7 @@ export class Player implements Rerun {
       if (!this.#isChanged) reason ??= labMessage('lab.rerun.stalled');
     }
     if (!this.#isActive) return;
+    if (this.#isOverfull) return this.#play();
     this.#played.push({
       number,
       ...this.#compare(number, step, isUnneeded ? undefined : reason, isUnneeded),
@@ -266,10 +281,12 @@ export class Player implements Rerun {
     const cause =
       isDifference && !isTiming && findUnrepeatedCause(this.plan.experiment, number, this.#isChanged);
     const status = isTiming ? 'timing' : isDifference && !cause ? 'differs' : 'skipped';
-    const told = cause
-      ? verbatim(`Its outcome cannot be compared. ${describeOmission(cause, 'en')}`)
-      : reason;
-    return { step: { ...step, outcome: expected }, outcome, status, reason: told };
+    return {
+      step: { ...step, outcome: expected },
+      outcome,
+      status,
+      reason: cause ? labMessage(`lab.rerun.${cause}`) : reason,
+    };
   }
 
   /** Returns true for a message, which the other protocol may lack, and for a consumer's commit, which markers alone can make available. */

@@ -3,14 +3,14 @@ import type { Experiment, ExperimentStep, Omission } from '#core/lab-api/experim
 import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 
 /** The omissions that can have affected the experiment's own clients. */
-const CAUSES: readonly Omission[] = ['external', 'doctor', 'earlierData'];
+const CAUSES = ['external', 'doctor', 'earlierData'] as const satisfies readonly Omission[];
 
 /** Returns the omission that can explain a difference at a step, if any. */
 export function findUnrepeatedCause(
   { steps, omissions }: Experiment,
   number: number,
   isChanged: boolean,
-): Omission | undefined {
+): (typeof CAUSES)[number] | undefined {
   const cause = CAUSES.find((each) => omissions.includes(each));
   return cause && (!isChanged || hasOtherInput(steps.slice(0, number))) ? cause : undefined;
 }

@@ -134,6 +134,10 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rerun.badValue': '{process}의 {key} 값이 올바르지 않습니다.',
   'lab.rerun.rejected': '이 설정으로는 클라이언트({process})를 시작할 수 없습니다. {reason}',
   'lab.rerun.noMessage': '대기 중인 {api} 메시지가 없습니다.',
+  'lab.rerun.external': '원래 실행에는 외부 프로그램이 참여했으므로 결과를 비교할 수 없습니다.',
+  'lab.rerun.doctor': '원래 실행에서는 Doctor가 트랜잭션을 중단했으므로 결과를 비교할 수 없습니다.',
+  'lab.rerun.earlierData': '원래 실행의 토픽에는 이전 데이터가 있었으므로 결과를 비교할 수 없습니다.',
+  'lab.rerun.overfull': '임시 실습 환경의 로그가 1 GiB를 넘어 클라이언트를 강제 종료했습니다.',
   'lab.rerun.stalled':
     '원래 실행에서 이 단계가 끝난 시점이 한참 지났는데도 클라이언트가 계속 기다리고 있었습니다.',
   'lab.copy.noLogs': '스냅샷에 로그가 없습니다.',

@@ -134,7 +134,7 @@ it('contrasts only what is compared and differs, and gives the reason for a skip
   );
   expect(describePlayed({ ...played, status: 'same' }, 'en')).toBe('');
   expect(describePlayed({ ...played, status: 'skipped', reason: verbatim('A is gone.') }, 'en')).toBe(
-    'This step was skipped. A is gone.',
+    'This step could not be repeated. A is gone.',
   );
 });
 
@@ -212,9 +212,9 @@ describe('the last slide', () => {
     expect(tell('incomplete', {}, [skipped])).toMatchInlineSnapshot(`
       [
         "The run could not be completed.",
-        "It failed at step 4 (Kill A), which could not be performed or did not finish.",
+        "It failed at step 4 (Kill A), which could not be repeated.",
         "실행을 끝까지 마치지 못했습니다.",
-        "4단계(A 강제 종료)에서 실패했습니다. 이 단계를 수행할 수 없었거나 단계가 끝나지 않았습니다.",
+        "4단계(A 강제 종료)에서 실패했습니다. 이 단계를 그대로 반복하지 못했습니다.",
       ]
     `);
   });

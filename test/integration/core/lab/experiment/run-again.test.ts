@@ -1,7 +1,7 @@
 /** What the lab records, and how the player judges runs that differ by a change, by timing or by what cannot be repeated. */
 
 import { parse } from 'valibot';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { UNRECORDED_COMMANDS } from '#core/lab/experiment/record-calls.ts';
 import { labContract } from '#core/lab-api/contract.ts';
 import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experiment.ts';
@@ -235,4 +235,21 @@ test('takes an error and its exception for one, also if a step begins between th
   expect(names).toEqual(['INVALID_RECORD', 'InvalidRecordException']);
   const view = await (await startRerun(lab.sim)).play();
   expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+});
+
+test('kills the clients and skips the other steps once the logs are too large', async () => {
+  const lab = await startShop();
+  for (const name of ['startAuto', 'kill', 'restart'] as const) await lab.press(`producers.${name}`, A);
+  const { sim, play } = await startRerun(lab.sim, { firstStop: 4 });
+  const { metadata } = sim.lab.cluster;
+  const listPartitions = metadata.partitions.bind(metadata);
+  vi.spyOn(metadata, 'partitions').mockImplementation((topic) =>
+    listPartitions(topic).map((each) => ({ ...each, sizeBytes: 2 ** 30 })),
+  );
+  const view = await play(() => 1_000);
+  expect(view.played.slice(3).map(({ reason }) => reason?.text)).toEqual(
+    Array(2).fill(expect.stringContaining('1 GiB')),
+  );
+  expect(sim.lab.processes.get('A').state).toBe('dead');
+  expect(view.end?.verdict).toBe('incomplete');
 });
