@@ -135,7 +135,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rerun.rejected': '이 설정으로는 클라이언트({process})를 시작할 수 없습니다. {reason}',
   'lab.rerun.noMessage': '대기 중인 {api} 메시지가 없습니다.',
   'lab.rerun.external': '원래 실행에는 외부 프로그램이 참여했으므로 결과를 비교할 수 없습니다.',
-  'lab.rerun.doctor': '원래 실행에서는 Doctor가 트랜잭션을 중단했으므로 결과를 비교할 수 없습니다.',
+  'lab.rerun.doctor': '원래 실행에서는 진단 화면에서 트랜잭션을 중단했으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.earlierData': '원래 실행의 토픽에는 이전 데이터가 있었으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.overfull': '임시 실습 환경의 로그가 1 GiB를 넘어 클라이언트를 강제 종료했습니다.',
   'lab.rerun.stalled':
