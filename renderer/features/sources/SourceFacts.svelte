@@ -62,15 +62,18 @@
       </li>
     {/if}
     {#if source.view?.archive}
-      <li>
-        <button
-          type="button"
-          title={text.t('rerunDialog.hint')}
-          onclick={() => labWindow.openRerun(source.openedId)}
-        >
-          {text.t('rerunDialog.action')}
-        </button>
-      </li>
+      <!-- Verify and the course have a button with the same label for their own runs. -->
+      {#if labWindow.area !== 'verify' && labWindow.area !== 'course'}
+        <li>
+          <button
+            type="button"
+            title={text.t('rerunDialog.hint')}
+            onclick={() => labWindow.openRerun(source.openedId)}
+          >
+            {text.t('rerunDialog.action')}
+          </button>
+        </li>
+      {/if}
       <li>
         <button type="button" onclick={() => (panels.isContinueOpen = true)}>{text.t('copy.action')}</button>
       </li>
