@@ -171,12 +171,8 @@ export class RunningLab {
     return this.#queue.enqueue(async () => {
       const previous = this.lab;
       const copy = typeof target === 'number' ? undefined : (target ?? undefined);
-      const brokerCount =
-        typeof target === 'number'
-          ? target
-          : copy
-            ? (copy.rerun?.experiment.brokerCount ?? 1)
-            : this.#brokerCount;
+      const copyCount = copy && (copy.rerun?.experiment.brokerCount ?? 1);
+      const brokerCount = typeof target === 'number' ? target : (copyCount ?? this.#brokerCount);
       if (this.#stopped !== undefined) return copy?.remove();
       if (previous.brokerCount === brokerCount && previous.copy === copy) return;
       await this.#options.checkPorts(previous.brokerCount, brokerCount).catch((error: unknown) => {

@@ -63,7 +63,7 @@ export function describeRerun(
   };
 }
 
-/** Returns how much the verdict `same` says. Neither a step that only one run has nor what consumers read is compared. */
+/** Returns the scope of the verdict `same`. Neither a step that only one run has nor what consumers read is compared. */
 function limitSameness(changes: RerunChanges): 'same' | 'sameSteps' | 'sameWrites' {
   if (hasOtherSteps(changes)) return 'sameSteps';
   return changes.settings.some(({ key }) => CONSUMER_KEYS.includes(key)) ? 'sameWrites' : 'same';

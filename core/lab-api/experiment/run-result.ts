@@ -119,5 +119,5 @@ export const COMPARED_RESULTS = struct({
   /** True if the original's steps can quote records that DeleteRecords removed, or a topic that this run never had. */
   quotesDeletedRecords: flag,
 });
-/** The data of the figure that shows an original run beside its repetition. */
+/** The data of the figure that compares an original run with its rerun. */
 export type ComparedResults = Value<typeof COMPARED_RESULTS>;

@@ -29,12 +29,13 @@ export function listWaiting(
   });
 }
 
-function listReplicated({ cluster: { metadata, control } }: ObservedLab) {
-  if (control?.brokers().length === 1) return [];
-  return metadata
-    .topics()
-    .flatMap(({ name }) => metadata.partitions(name))
-    .filter(({ replicas }) => replicas.length > 1);
+function listPartitions({ cluster: { metadata } }: ObservedLab) {
+  return metadata.topics().flatMap(({ name }) => metadata.partitions(name));
+}
+
+function listReplicated(lab: ObservedLab) {
+  if (lab.cluster.control?.brokers().length === 1) return [];
+  return listPartitions(lab).filter(({ replicas }) => replicas.length > 1);
 }
 
 /** Returns the brokers that are missing from the ISR of a partition that they replicate. */
@@ -100,9 +101,6 @@ function hasCaughtUp(
 }
 
 /** Returns the size of all logs in bytes, counting each replica. */
-export function measureLogs({ cluster: { metadata } }: ObservedLab): number {
-  return metadata
-    .topics()
-    .flatMap(({ name }) => metadata.partitions(name))
-    .reduce((sum, { sizeBytes, replicas }) => sum + sizeBytes * replicas.length, 0);
+export function measureLogs(lab: ObservedLab): number {
+  return listPartitions(lab).reduce((sum, { sizeBytes, replicas }) => sum + sizeBytes * replicas.length, 0);
 }

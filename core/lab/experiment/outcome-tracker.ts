@@ -6,12 +6,9 @@ import type { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { OUTCOME_LABELS_MAX, type Outcome, type RecordChange } from '#core/lab-api/experiment/experiment.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
+import { ERRORS, type ErrorName, findErrorName } from '#core/protocol/errors.ts';
 import { WRITE_APIS } from '#core/protocol/fault-rule.ts';
 
-const ERROR_NAMES = new Map<number, ErrorName>(
-  Object.entries(ERRORS).map(([name, { code }]) => [code, name as ErrorName]),
-);
 /** The only retriable errors that tell more than that a request came at a bad moment. */
 const REPLICA_ERRORS: readonly ErrorName[] = ['NOT_ENOUGH_REPLICAS', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'];
 
@@ -66,7 +63,7 @@ export class OutcomeTracker {
     const isInjected = request.faults.some(({ action }) => action === 'error');
     if (!isInjected && !WRITE_APIS.includes(request.api)) return;
     for (const { errorCode } of [completion, ...completion.partitionErrors]) {
-      const name = ERROR_NAMES.get(errorCode);
+      const name = findErrorName(errorCode);
       if (name === undefined || name === 'NONE' || name === 'OPERATION_NOT_ATTEMPTED') continue;
       if (isInjected || !ERRORS[name].retriable || REPLICA_ERRORS.includes(name))
         this.addError(request.processId, name);

@@ -13,6 +13,7 @@ import type { StepAction, StepCall, StepInput } from '#core/lab-api/experiment/s
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { LIST_TOPICS_MAX } from '#core/lab-api/records/list-setting.ts';
 import type { ProcessView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import { toLabelIndex } from '../clients/producers/process-manager.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { ClusterTopic } from '../sources/cluster.ts';
@@ -88,8 +89,9 @@ export class Recorder {
     const { cluster } = this.#lab;
     if (!this.#isClosed) this.#endStep();
     // Letters are given in order.
-    const rank = ({ started: [letter = ''] }: OpenStep) => letter.slice(1).padStart(4) + letter;
-    const setUp = this.#setUp.toSorted((a, b) => rank(a).localeCompare(rank(b), 'en'));
+    const setUp = this.#setUp.toSorted(
+      (a, b) => toLabelIndex(a.started[0] ?? '') - toLabelIndex(b.started[0] ?? ''),
+    );
     return {
       brokerCount: cluster.control?.brokers().length === 3 ? 3 : 1,
       transactionVersion: this.#start?.transactionVersion ?? 2,
@@ -103,7 +105,7 @@ export class Recorder {
     const { action, processIds = [] } = intent;
     const step = this.#begin(intent);
     const isClientCall = CLIENT_CALL.test(action.call);
-    const earlierTopicIds = this.#listTopicIds();
+    const earlierTopicIds = isClientCall ? undefined : this.#listTopicIds();
     let finish: (started: readonly string[] | null) => void = () => undefined;
     this.listener?.onStep(step, new Promise((resolve) => (finish = resolve)));
     if (!isClientCall) this.#running.add(step);
@@ -112,7 +114,7 @@ export class Recorder {
       this.#running.delete(step);
       // A change of a log that needs confirmation returns the reason instead.
       if (intent.isVoid?.() || typeof result === 'string') this.#remove(step);
-      else finish(isClientCall ? [] : this.#complete(step, intent, result, earlierTopicIds));
+      else finish(earlierTopicIds ? this.#complete(step, intent, result, earlierTopicIds) : []);
       return result;
     } catch (error) {
       const { code, exception } = describeFailure(error);

@@ -33,7 +33,7 @@ export interface TracedClient {
 export interface TracedStep {
   readonly step: ExperimentStep;
   readonly clients: ReadonlyMap<string, TracedClient>;
-  /** What it gave to each letter. */
+  /** The pattern or list that the step assigned, by client letter. */
   readonly given: ReadonlyMap<string, TracedRecords>;
 }
 

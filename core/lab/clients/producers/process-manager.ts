@@ -311,7 +311,7 @@ export class ProcessManager {
 }
 
 /** Returns 0 for A, and −1 for a text that is not a label. */
-function toLabelIndex(label: string): number {
+export function toLabelIndex(label: string): number {
   const [, letter, round] = PROCESS_LABEL.exec(label) ?? [];
   return letter === undefined ? -1 : LETTERS.indexOf(letter) + (Number(round || 1) - 1) * LETTERS.length;
 }

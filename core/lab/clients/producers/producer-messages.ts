@@ -150,9 +150,9 @@ export type ProducerReport =
   /** Accumulator events, in order. */
   | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }
   | { readonly kind: 'response'; readonly event: ResponseEvent }
-  /** The process is about to block on its pipe, to pause without signals. */
   /** Whether a consumer or processor is handling records, or has yet to commit or abort as it was asked to. */
   | { readonly kind: 'memberBusy'; readonly isBusy: boolean }
+  /** The process is about to block on its pipe, to pause without signals. */
   | { readonly kind: 'paused' }
   /** The process has resumed. */
   | { readonly kind: 'resumed' }
