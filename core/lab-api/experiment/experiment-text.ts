@@ -85,7 +85,8 @@ const en = {
     'The topics start empty, without the records, transactions and offsets that they had before the first step.',
   'omission.doctor': "Doctor's abort of a transaction is not repeated.",
   'omission.laterSteps': 'The experiment reached its size limit, so its later steps were not recorded.',
-  'omission.unexported': 'The steps of the topics that were not exported are left out.',
+  'omission.unexported':
+    'The steps of the topics that were not exported are left out. If one of them affected an exported client, so are all later steps.',
   'missing.empty': 'This run has no steps to repeat. Only what you do in the sandbox is recorded as steps.',
   'missing.older': 'This run was saved by an earlier version of Fencepost, which did not record steps.',
   'missing.redacted':
@@ -213,7 +214,8 @@ const ko: Record<ExperimentTextKey, string> = {
     '토픽은 빈 상태로 시작합니다. 첫 단계 전에 있던 레코드, 트랜잭션, 오프셋은 포함되지 않습니다.',
   'omission.doctor': '진단 화면에서 트랜잭션을 중단한 일은 반복하지 않습니다.',
   'omission.laterSteps': '실험이 크기 제한에 도달해 그 뒤의 단계는 기록되지 않았습니다.',
-  'omission.unexported': '내보내지 않은 토픽의 단계는 빠져 있습니다.',
+  'omission.unexported':
+    '내보내지 않은 토픽의 단계는 빠져 있습니다. 그런 단계가 내보낸 클라이언트에 영향을 주었다면 그 뒤의 단계도 모두 빠져 있습니다.',
   'missing.empty': '이 실행에는 반복할 단계가 없습니다. 샌드박스에서 한 조작만 단계로 기록됩니다.',
   'missing.older': '단계를 기록하지 않던 이전 버전의 Fencepost에서 저장한 실행입니다.',
   'missing.redacted':
