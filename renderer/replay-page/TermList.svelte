@@ -8,7 +8,7 @@
 </script>
 
 {#snippet entry(line: string, isCurrent: boolean)}
-  {@const [name, ...definition] = line.split(': ')}
+  {const [name, ...definition] = $derived(line.split(': '))}
   <li tabindex="-1" aria-current={isCurrent || undefined}><b>{name}</b>: {definition.join(': ')}</li>
 {/snippet}
 

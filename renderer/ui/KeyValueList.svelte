@@ -30,7 +30,7 @@
       {:else}
         <span>{row.value}</span>
         {#if row.isCopyable}
-          {@const value = row.value}
+          {const value = $derived(row.value)}
           <button
             type="button"
             class="copy"

@@ -36,10 +36,10 @@
   </svg>
   <ol style:width="{(100 * steps.length) / slots}%">
     {#each steps as label, index (index)}
-      {@const step = index + 1}
-      {@const isCurrent = step === current}
-      {@const isDone = step < current}
-      {@const transform = step > 9 && !isDone ? 'scale(1.5 1)' : undefined}
+      {const step = $derived(index + 1)}
+      {const isCurrent = $derived(step === current)}
+      {const isDone = $derived(step < current)}
+      {const transform = $derived(step > 9 && !isDone ? 'scale(1.5 1)' : undefined)}
       <li>
         <button
           type="button"

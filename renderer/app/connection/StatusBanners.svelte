@@ -56,7 +56,7 @@
   </div>
 {/if}
 {#if session.lab?.remoteLeftovers && areLeftoversShown}
-  {@const { bootstrap, demoTopics, transactionalIds } = session.lab.remoteLeftovers}
+  {const { bootstrap, demoTopics, transactionalIds } = $derived(session.lab.remoteLeftovers)}
   <ErrorBlock
     isBar
     title={text.t('remoteLab.leftovers', { bootstrap })}
@@ -70,7 +70,7 @@
   />
 {/if}
 {#if session.lab?.keptRemoteTopic && session.lab.keptRemoteTopic.topic !== dismissedKeptTopic}
-  {@const { bootstrap, topic } = session.lab.keptRemoteTopic}
+  {const { bootstrap, topic } = $derived(session.lab.keptRemoteTopic)}
   <ErrorBlock
     isBar
     glyph="waiting"
@@ -84,7 +84,7 @@
   <CopyBanner copy={session.lab.snapshotCopy} />
 {/if}
 {#if session.lab?.storageFailure}
-  {@const { directory, reason } = session.lab.storageFailure}
+  {const { directory, reason } = $derived(session.lab.storageFailure)}
   <ErrorBlock
     isBar
     title={text.t('storageFailure.title')}
@@ -93,7 +93,7 @@
 {/if}
 <RemovalBanner />
 {#if session.lab?.dataFallback && !isFallbackDismissed}
-  {@const { directory, reason, detail } = session.lab.dataFallback}
+  {const { directory, reason, detail } = $derived(session.lab.dataFallback)}
   <ErrorBlock
     isBar
     title={text.t('dataFallback.title')}
@@ -102,7 +102,7 @@
   />
 {/if}
 {#if session.lab?.brokerFallback && !isBrokerFallbackDismissed}
-  {@const { brokerCount: count, reason } = session.lab.brokerFallback}
+  {const { brokerCount: count, reason } = $derived(session.lab.brokerFallback)}
   <ErrorBlock
     isBar
     title={text.t('brokerCount.failed', { count })}
@@ -113,7 +113,7 @@
 {#if session.lab?.portFallback &&
   session.lab.portFallback.text !== dismissedPortFallback &&
   !labWindow.presented}
-  {@const { portFallback } = session.lab}
+  {const portFallback = $derived(session.lab.portFallback)}
   <ErrorBlock
     isBar
     glyph="waiting"
@@ -123,7 +123,7 @@
   />
 {/if}
 {#if session.lab?.corruptSettings && !isCorruptionDismissed}
-  {@const { path, backup } = session.lab.corruptSettings}
+  {const { path, backup } = $derived(session.lab.corruptSettings)}
   <ErrorBlock
     isBar
     title={text.t('corruptSettings.title')}

@@ -14,8 +14,8 @@
 
 <nav class="rail" aria-label={text.t('areas.label')} data-region>
   {#each RAIL_ENTRIES as entry (entry)}
-    {@const area = listAreas(features).find(({ id }) => id === entry)}
-    {@const EntryIcon = area?.icon ?? ScanSearch}
+    {const area = $derived(listAreas(features).find(({ id }) => id === entry))}
+    {const EntryIcon = $derived(area?.icon ?? ScanSearch)}
     <button
       type="button"
       aria-current={current === entry ? 'page' : undefined}

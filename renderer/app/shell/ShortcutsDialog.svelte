@@ -13,9 +13,11 @@
 
 <Dialog bind:isOpen={panels.isShortcutsOpen} title={text.t('keys.title')}>
   <dl>
-    {#each shortcuts.filter(
-      ({ labels }) => labels?.length !== 0,
-    ) as { keys, labels, description } (description)}
+    {#each shortcuts.filter(({ labels }) => labels?.length !== 0) as {
+      keys,
+      labels,
+      description,
+    } (description)}
       <dt>
         {#each labels ?? Object.keys(keys ?? {}) as key (key)}
           <kbd>{formatShortcut(key)}</kbd>

@@ -54,10 +54,10 @@
   {#each rows as row (row.key)}
     <li>
       {#if row.kind === 'epochEntry'}
-        {@const classes = [
+        {const classes = $derived([
           'row',
           { top: row.isCurrent, fencing: isFencingBump(row.entry), selected: isSelected(row.entry) },
-        ]}
+        ])}
         <button
           type="button"
           class={classes}

@@ -125,9 +125,9 @@
   <div role="presentation" style:height="{rows.spaceBefore}px"></div>
   <!-- Keyed, so that an option that is scrolled into view still represents the same field. -->
   {#each rows.rows as index (index)}
-    {@const field = fields[index]}
+    {const field = $derived(fields[index])}
     {#if field}
-      {@const name = getName(index)}
+      {const name = $derived(getName(index))}
       <!-- svelte-ignore a11y_click_events_have_key_events (keys are handled by the list, which has the focus) -->
       <!-- biome-ignore lint/a11y/useKeyWithClickEvents: keys are handled by the list, which has the focus -->
       <div

@@ -83,7 +83,7 @@
     {#each keyBy(cells, (cell) => cell.key) as [key, cell], index (key)}
       {#if (cell.x + cell.width > view.from - OVERSCAN_PX && cell.x < view.to + OVERSCAN_PX) ||
         index === focusIndex}
-        {@const isCellSelected = cell.target !== null && isSelected(cell.target)}
+        {const isCellSelected = $derived(cell.target !== null && isSelected(cell.target))}
         <!-- biome-ignore lint/a11y/useSemanticElements: part of the ARIA grid above -->
         <div
           role="gridcell"

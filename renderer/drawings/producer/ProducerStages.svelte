@@ -83,9 +83,9 @@
   <b class="stage" style:grid-row="buffer">{t('buffer.name')}</b>
   <b class="stage" style:grid-row="sent">{t('batches.sent')}</b>
   {#each view.queues as queue, index (partitionName(queue))}
-    {@const { waiting, queuedRecords, sent, earlier } = queue}
-    {@const name = partitionName(queue)}
-    {@const arriving = latest && isSamePartition(latest.record, queue) ? latest : undefined}
+    {const { waiting, queuedRecords, sent, earlier } = $derived(queue)}
+    {const name = $derived(partitionName(queue))}
+    {const arriving = $derived(latest && isSamePartition(latest.record, queue) ? latest : undefined)}
     <div class="column" data-partition={name} style:--column={index + 2}>
       {#if draws('partitioner')}
         <p class="arrow" data-seq={arriving?.seq}>

@@ -26,10 +26,10 @@
   const toWidth = (part: number) => `${(part / Math.max(1, bytes, baseBytes)) * 100}%`;
 </script>
 
-<li class:latest={isLatest} data-tone={getTone(batch)} data-seq={batch.seq}>
+<li class={{ latest: isLatest }} data-tone={getTone(batch)} data-seq={batch.seq}>
   <div class="records">
     {#each records as record}
-      {@const delayMs = record.monotonicMs - (records[0] ?? record).monotonicMs}
+      {const delayMs = $derived(record.monotonicMs - (records[0] ?? record).monotonicMs)}
       <button
         type="button"
         class="record"
@@ -56,7 +56,7 @@
     {/if}
   </div>
   {#if closed && batch.sendCount > 0}
-    {@const reason = t(`batches.reason.${closed.reason}`)}
+    {const reason = $derived(t(`batches.reason.${closed.reason}`))}
     <button
       type="button"
       class="reason"

@@ -32,7 +32,7 @@
 
 <div>
   <b>{t('replica.broker', { nodeId })}</b>
-  <span class="role" class:leader={role === 'leader'}>{t(`replica.role.${role}`)}</span>
+  <span class={['role', { leader: role === 'leader' }]}>{t(`replica.role.${role}`)}</span>
   {#if state !== null}
     <span class="state"
       ><Chip glyph={STATE_GLYPHS[state]} label={t('replica.state', { state })} isFlat /></span

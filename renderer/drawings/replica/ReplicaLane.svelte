@@ -44,7 +44,7 @@
 
 <div class="lane" {@attach attachRovingTabindex}>
   {#each epochStarts as { offset, leaderEpoch }, index}
-    {@const next = epochStarts[index + 1]}
+    {const next = $derived(epochStarts[index + 1])}
     <span
       class="epoch"
       style:grid-column="{findColumn(view, offset)} / {next ? findColumn(view, next.offset) : -1}"
@@ -53,7 +53,7 @@
   {/each}
   {#each view.columns as { offset, isGap }, index}
     {#if isGap && offset < (broker.logEndOffset ?? 0)}
-      {@const end = Math.min(view.columns[index + 1]?.offset ?? Infinity, broker.logEndOffset ?? 0)}
+      {const end = $derived(Math.min(view.columns[index + 1]?.offset ?? Infinity, broker.logEndOffset ?? 0))}
       <span
         class="gap"
         style:grid-column={index + 1}
@@ -67,9 +67,11 @@
     broker.cells,
     (cell) => `${cell.leaderEpoch} ${cell.offset} ${cell.replication === 'truncated'}`,
   ) as [key, cell] (key)}
-    {@const tone = cell.isLost ? 'fails' : cell.status}
-    {@const offsets = formatOffsets(cell.offset, cell.lastOffset)}
-    {@const description = `${formatCell(cell, view, t)}, ${t('sequence.offset', { count: cell.lastOffset - cell.offset + 1, offsets })}: ${formatStatus(cell, t)}`}
+    {const tone = $derived(cell.isLost ? 'fails' : cell.status)}
+    {const offsets = $derived(formatOffsets(cell.offset, cell.lastOffset))}
+    {const description = $derived(
+      `${formatCell(cell, view, t)}, ${t('sequence.offset', { count: cell.lastOffset - cell.offset + 1, offsets })}: ${formatStatus(cell, t)}`,
+    )}
     <button
       type="button"
       class={[cell.replication, { replaced: isReplaced(cell), toned: tone !== 'plain' }]}

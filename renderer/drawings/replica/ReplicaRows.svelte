@@ -46,12 +46,12 @@
 
 {#snippet lossNotice()}
   {#if loss}
-    {@const params = {
+    {const params = $derived({
       nodeId: loss.nodeId,
       record: formatCell(loss.first, view, t, loss.recordCount),
       offset: loss.first.offset,
-    }}
-    {@const kind = loss.isTruncated ? 'truncated' : 'pending'}
+    })}
+    {const kind = $derived(loss.isTruncated ? 'truncated' : 'pending')}
     <p class="loss">
       <b><Glyph name="fails" size={14} /> {t(`replica.loss.${kind}`, params)}</b>
       <span>{t(`replica.loss.${kind}.detail`, params)}</span>
@@ -59,7 +59,7 @@
   {/if}
 {/snippet}
 
-<div class="scroller" class:narrow={width < 760} bind:clientWidth={width}>
+<div class={['scroller', { narrow: width < 760 }]} bind:clientWidth={width}>
   <ul
     class="rows"
     style:--broker-count={view.brokers.length}
@@ -77,7 +77,7 @@
       </div>
       <div class="marks" {@attach attachRovingTabindex}>
         {#each keyBy(view.acks, (ack) => `${ack.frame} ${ack.offset}`) as [key, ack] (key)}
-          {@const isLost = ack.isLost && ACK_GLYPHS[ack.status] === 'holds'}
+          {const isLost = $derived(ack.isLost && ACK_GLYPHS[ack.status] === 'holds')}
           {#if ack.earlierCount}
             <span style:grid-column={findColumn(view, ack.offset)}
               ><Omitted count={ack.earlierCount} side="earlier" /></span
@@ -85,7 +85,7 @@
           {/if}
           <button
             type="button"
-            class:lost={isLost}
+            class={{ lost: isLost }}
             data-seq={ack.seq}
             data-towards="up"
             style:grid-column={findColumn(view, ack.offset)}
@@ -116,11 +116,11 @@
       </div>
     </li>
     {#each view.brokers as broker (broker.nodeId)}
-      {@const uncopied = findUncopied(broker)}
+      {const uncopied = $derived(findUncopied(broker))}
       {#snippet lagNotice()}
         <b class="lag">{uncopied && t('replica.uncopied', { record: formatCell(uncopied, view, t) })}</b>
       {/snippet}
-      <li class="row broker {broker.state}" class:leader={broker.nodeId === view.leadership.leader}>
+      <li class={['row broker', broker.state, { leader: broker.nodeId === view.leadership.leader }]}>
         <div class="head" data-names={t('replica.broker', { nodeId: broker.nodeId })}>
           <ReplicaHeader {broker} leadership={view.leadership} {controls} />
         </div>

@@ -78,7 +78,7 @@
             <p class="result">{t('disk.aborted', entry)}</p>
           {/each}
           {#each [true, false] as isReturned}
-            {@const records = listFetched(isReturned)}
+            {const records = $derived(listFetched(isReturned))}
             {#if records.length > 0}
               <div class="records">
                 {t(isReturned ? 'disk.returns' : 'lane.skips')}

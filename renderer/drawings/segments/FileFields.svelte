@@ -26,7 +26,7 @@
     </thead>
     <tbody>
       {#each fields as { name, value, hex, position, isMarked }}
-        <tr class:marked={isMarked}>
+        <tr class={{ marked: isMarked }}>
           <td>{hasOneEntry ? name.replace('[0].', '') : name}</td>
           <td>{value}</td>
           <td class="mono">{hex.replace(/..(?!$)/g, '$& ')}</td>

@@ -23,7 +23,7 @@
 </script>
 
 {#snippet line(text: string, method: 'fitName' | 'fitValue')}
-  {@const { record } = cell}
+  {const { record } = $derived(cell)}
   {#if record && text !== '' && (method === 'fitName' || record.value !== null)}
     <Label
       text={labels[method](record, Infinity, COLUMNS)}

@@ -81,8 +81,9 @@
 </script>
 
 {#snippet stack(side: 'earlier' | 'later', count: number, offset: number)}
-  {@const isHidden = (baseOffset: number) =>
-    side === 'earlier' ? baseOffset <= offset : baseOffset >= offset}
+  {const isHidden = $derived((baseOffset: number) =>
+    side === 'earlier' ? baseOffset <= offset : baseOffset >= offset,
+  )}
   <button type="button" class="stack" style:width="{STACK_WIDTH}px" onclick={() => onReveal(offset)}>
     {t(`segments.${side}`, { count })}
     {#if log.batches.some(({ baseOffset, verdict }) => isHidden(baseOffset) && verdict === 'marker-abort') ||
@@ -114,7 +115,7 @@
     {@render stack('earlier', earlierCount, (cards[0]?.segment.baseOffset ?? 0) - 1)}
   {/if}
   {#each keyBy(cards, ({ fileName }) => fileName) as [key, card] (key)}
-    {@const { files, moreFiles = [] } = card}
+    {const { files, moreFiles = [] } = $derived(card)}
     <div class="card" style:width="{card.width}px">
       <p>
         <b title={card.fileName}
@@ -126,9 +127,10 @@
         {formatSegmentState(card.segment, t)}
       </p>
       <div class="cells">
-        {#each keyBy(card.cells, ({ kind, firstOffset }) =>
-          kind === 'batch' ? firstOffset : kind,
-        ) as [cellKey, cell] (cellKey)}
+        {#each keyBy(card.cells, ({ kind, firstOffset }) => (kind === 'batch' ? firstOffset : kind)) as [
+          cellKey,
+          cell,
+        ] (cellKey)}
           <MapCell
             {cell}
             {labels}
@@ -140,7 +142,7 @@
       </div>
       <div class="files">
         {#each showsMoreFiles ? [...files, ...moreFiles] : files as file}
-          {@const classes = ['file', { corrupt: file.isCorrupt, shown: file.name === openFile }]}
+          {const classes = $derived(['file', { corrupt: file.isCorrupt, shown: file.name === openFile }])}
           {#if onFile && file.sizeBytes !== null}
             <button
               type="button"

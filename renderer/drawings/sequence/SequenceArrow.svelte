@@ -23,11 +23,16 @@
 </script>
 
 <span
-  class="message {delivery}"
-  class:leftward={isLeftward}
-  class:response={item.kind === 'response' || item.kind === 'verified'}
-  class:main={'api' in item ? MAIN_APIS.includes(item.api) : item.kind === 'marker'}
-  class:rejected={label.glyph !== undefined}
+  class={[
+    'message',
+    delivery,
+    {
+      leftward: isLeftward,
+      response: item.kind === 'response' || item.kind === 'verified',
+      main: 'api' in item ? MAIN_APIS.includes(item.api) : item.kind === 'marker',
+      rejected: label.glyph !== undefined,
+    },
+  ]}
 >
   <span class="title">
     {#if label.glyph}
@@ -37,9 +42,9 @@
   </span>
   <span class="track">
     {#if delivery !== 'delivered'}
-      {@const Icon = isLost ? X : Clock}
+      {const Icon = $derived(isLost ? X : Clock)}
       <span class="line start"></span>
-      <b class="fault" class:failed={isLost}
+      <b class={['fault', { failed: isLost }]}
         ><Icon size={isLost ? 22 : 16} strokeWidth={3} aria-hidden="true" />{label.remark}</b
       >
     {/if}

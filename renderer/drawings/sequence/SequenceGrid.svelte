@@ -143,20 +143,17 @@
 </script>
 
 <div
-  class="scroller"
+  class={['scroller', { following: isFollowing, roomy: heads.length <= 2 }]}
   data-lifelines={heads.length}
   style:--columns={columns}
   bind:this={scroller}
   bind:clientHeight={viewportHeight}
   onscroll={({ currentTarget }) => onScroll(currentTarget)}
-  class:following={isFollowing}
-  class:roomy={heads.length <= 2}
 >
-  <div class="heads" class:scrolled={lastScroll.scrollTop > 0}>
+  <div class={['heads', { scrolled: lastScroll.scrollTop > 0 }]}>
     {#each heads as { title, detail, remark }, index (index)}
       <div
-        class="head"
-        class:client={index < view.clients.length}
+        class={['head', { client: index < view.clients.length }]}
         style:grid-column={index + FIRST_LIFELINE_COLUMN}
         data-names={joinNames(toProcessLabel(view.clients[index]?.processId ?? null), detail)}
         title="{title} {detail}"
@@ -179,8 +176,7 @@
     {/if}
   </div>
   <div
-    class="rows"
-    class:cropped={crop}
+    class={['rows', { cropped: crop }]}
     style:--crop-top={crop && `${crop.top}px`}
     style:--crop-bottom={crop && `${crop.bottom}px`}
     style:grid-template-rows="repeat({endRow}, auto) 1fr"
@@ -204,11 +200,11 @@
       ></div>
     {/each}
     {#each keyBy(items, (placed) => placed.key) as [key, placed], index (key)}
-      {@const previous = items[index - 1]}
-      {@const { item, shape, from, to, row } = placed}
-      {@const label = describeItem(item, view, text.t, draws('errorCodes'))}
-      {@const spacerName = getSpacerName(item)}
-      {@const tone = 'delivery' in item && item.delivery === 'lost' ? 'fails' : label.glyph}
+      {const previous = $derived(items[index - 1])}
+      {const { item, shape, from, to, row } = $derived(placed)}
+      {const label = $derived(describeItem(item, view, text.t, draws('errorCodes')))}
+      {const spacerName = $derived(getSpacerName(item))}
+      {const tone = $derived('delivery' in item && item.delivery === 'lost' ? 'fails' : label.glyph)}
       {#if spacerName}
         <div data-spacer={spacerName} style:grid-row={row - 1}></div>
       {/if}
@@ -218,11 +214,16 @@
         >
       {/if}
       <div
-        class="item {shape}"
-        class:current={row >= (stepRow ?? endRow)}
-        class:forwarded={item.kind === 'verification'}
-        class:after-marker={previous?.item.kind === 'marker' && previous.row === row}
-        class:reply={to < from}
+        class={[
+          'item',
+          shape,
+          {
+            current: row >= (stepRow ?? endRow),
+            forwarded: item.kind === 'verification',
+            'after-marker': previous?.item.kind === 'marker' && previous.row === row,
+            reply: to < from,
+          },
+        ]}
         data-no-image={isCropped(index)}
         data-seq={playedSeqs[index]}
         data-towards={shape === 'arrow' ? (to < from ? 'left' : 'right') : undefined}

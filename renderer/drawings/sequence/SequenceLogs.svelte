@@ -108,7 +108,7 @@
   }
 </script>
 
-<div class="logs" class:compact={view.logs.length > 1}>
+<div class={['logs', { compact: view.logs.length > 1 }]}>
   {#each view.logs as log, index}
     <div class="name" title={partitionName(log)}>
       <b>{text.t('sequence.log')}</b>
@@ -116,7 +116,7 @@
         ><Label text={partitionName(log)} shorten={topics.fitPartition} /></span
       >
     </div>
-    <div class="tail" class:wide={log.outcome === null}>
+    <div class={['tail', { wide: log.outcome === null }]}>
       <!-- An image includes the cells that are scrolled out. -->
       <Omitted
         count={log.earlierCount + (imageCapture.isActive ? 0 : (scrolledCounts[index] ?? 0))}
@@ -125,11 +125,10 @@
       <div class="strip" {@attach countScrolled(log, index)}>
         <div class="cells" {@attach attachRovingTabindex}>
           {#each keyBy(log.cells, (cell) => cell.offset) as [key, cell] (key)}
-            {@const tone = cell.duplicate ? 'fails' : cell.status}
+            {const tone = $derived(cell.duplicate ? 'fails' : cell.status)}
             <button
               type="button"
-              class="cell"
-              class:duplicate={cell.duplicate}
+              class={['cell', { duplicate: cell.duplicate }]}
               data-seq={findAppendSeq(log, cell)}
               data-towards="right"
               data-names={joinNames(cell.record ?? formatCell(log, cell))}
@@ -162,15 +161,15 @@
             {/if}
           {/each}
           {#if log.unrecorded}
-            {@const offsets = formatOffsets(log.unrecorded.offset, log.unrecorded.lastOffset)}
+            {const offsets = $derived(formatOffsets(log.unrecorded.offset, log.unrecorded.lastOffset))}
             <span class="unrecorded faint">{text.t('sequence.unrecorded', { offsets })}</span>
           {/if}
         </div>
       </div>
     </div>
     {#if log.outcome && draws('outcome')}
-      {@const glyph = OUTCOME_GLYPHS[log.outcome.kind]}
-      {@const params = toParams(log.outcome)}
+      {const glyph = $derived(OUTCOME_GLYPHS[log.outcome.kind])}
+      {const params = $derived(toParams(log.outcome))}
       <div class="outcome" data-seq={Math.max(0, ...view.items.map(({ seq }) => seq))}>
         <b style:color="var(--{GLYPH_COLOURS[glyph]})"
           ><Glyph name={glyph} size={14} /> {text.t(`sequence.outcome.${log.outcome.kind}`, params)}</b

@@ -30,11 +30,15 @@
 </script>
 
 <span
-  class="note"
-  class:client={'client' in item}
-  class:leader={'producers' in item}
-  class:band={isBand(item)}
-  class:outside={item.kind === 'rowsRead' || item.kind === 'database'}
+  class={[
+    'note',
+    {
+      client: 'client' in item,
+      leader: 'producers' in item,
+      band: isBand(item),
+      outside: item.kind === 'rowsRead' || item.kind === 'database',
+    },
+  ]}
   style:--tone={label.glyph && `var(--${GLYPH_COLOURS[label.isFailure ? 'fails' : label.glyph]})`}
 >
   <b class="title">
@@ -47,7 +51,7 @@
     >
   </b>
   {#if label.remark}
-    <span class:link={item.kind === 'fold'}>{label.remark}</span>
+    <span class={{ link: item.kind === 'fold' }}>{label.remark}</span>
   {/if}
   {#if item.kind === 'state'}
     <span class="detail">{label.detail}</span>

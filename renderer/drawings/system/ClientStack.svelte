@@ -208,7 +208,7 @@
 </script>
 
 {#snippet received(client: SystemClient)}
-  {@const first = client.consumption?.records[0]}
+  {const first = $derived(client.consumption?.records[0])}
   {#if first}
     <ReceivedRecords
       records={listReceived(client)}
@@ -221,14 +221,14 @@
 {/snippet}
 
 {#snippet assignment(client: SystemClient)}
-  {@const text = formatAssignment(client)}
-  {@const topic = client.topics.map(abbreviateNamePrefix).find((each) => text.includes(`${each}-`))}
+  {const text = $derived(formatAssignment(client))}
+  {const topic = $derived(client.topics.map(abbreviateNamePrefix).find((each) => text.includes(`${each}-`)))}
   <p><Label {text} shorten={topic ? getNeighbours().topics.within(topic) : fitText} /></p>
 {/snippet}
 
 {#snippet input(client: SystemClient)}
-  {@const last = client.consumption?.records.at(-1)}
-  {@const isCommitted = isInputCommitted(client)}
+  {const last = $derived(client.consumption?.records.at(-1))}
+  {const isCommitted = $derived(isInputCommitted(client))}
   {#if last}
     <p>{t(last.isRedelivered ? 'client.readAgain' : 'client.read', { topic: client.topics[0] ?? '' })}</p>
     {@render received(client)}
@@ -241,10 +241,11 @@
 {/snippet}
 
 {#snippet card(client: SystemClient)}
-  {@const size = getSize(client)}
-  {@const hasDetailLine =
+  {const size = $derived(getSize(client))}
+  {const hasDetailLine = $derived(
     size !== 'line' &&
-    (client.settings === null || (client.role === 'producer' && client.transactionalId === null))}
+      (client.settings === null || (client.role === 'producer' && client.transactionalId === null)),
+  )}
   <li onpointerdown={({ pointerType }) => onSelect && pointerType === 'mouse' && pinAbove(client)}>
     <ClientCard
       {client}
@@ -258,17 +259,17 @@
       isSelected={client === selected && !isBrief}
       onSelect={onSelect && (() => onSelect(client))}
     >
-      {@const failure = findFailure(client)}
-      {@const showsGroup = !isBrief || client.role !== 'processor' || !client.consumption}
+      {const failure = $derived(findFailure(client))}
+      {const showsGroup = $derived(!isBrief || client.role !== 'processor' || !client.consumption)}
       {#if hasDetailLine}
         <p class="detail">{formatDetail(client)}</p>
       {/if}
       {#if client.consumer && client.consumer.clientId !== client.clientId}
-        {@const { clientId } = client.consumer}
+        {const { clientId } = $derived(client.consumer)}
         <p><Label text={t('client.external.consumer', { clientId })} shorten={names.within(clientId)} /></p>
       {/if}
       {#if client.role === 'consumer' && client.consumption && view.topics.length > 1}
-        {@const name = abbreviateNamePrefix(client.topics[0] ?? '')}
+        {const name = $derived(abbreviateNamePrefix(client.topics[0] ?? ''))}
         <p><Label text={t('system.topic', { name })} shorten={getNeighbours().topics.within(name)} /></p>
       {/if}
       {#if showsGroup && client.groupId !== null}
@@ -293,7 +294,7 @@
       {/if}
       <!-- Below the buttons, which a new row would otherwise move. -->
       {#if client.wait}
-        {@const { name, values, expiresAtMs } = client.wait}
+        {const { name, values, expiresAtMs } = $derived(client.wait)}
         <p class="wait">{t(`client.wait.${name}`, { ...values, seconds: countSeconds(expiresAtMs) })}</p>
       {:else if client.expiresAtMs}
         <p class="detail" role="timer">{t('client.silent', { seconds: countSeconds(client.expiresAtMs) })}</p>
@@ -315,12 +316,12 @@
 {/snippet}
 
 {#snippet programCard(client: SystemClient)}
-  {@const { title, note, isFault } = programs?.find(({ clientId }) => clientId === client.clientId) ?? {}}
+  {const program = $derived(programs?.find(({ clientId }) => clientId === client.clientId))}
   <li>
     <ClientCard
       {client}
       node="client:{client.id}"
-      title={title?.[text.language]}
+      title={program?.title?.[text.language]}
       isTransactional={client.transactionalId !== null && draws('producerIds')}
       call={programs?.length ? undefined : findCall(client)}
       wrapsHeader
@@ -329,8 +330,8 @@
         {@render assignment(client)}
       {/if}
       {@render received(client)}
-      {#if note}
-        <p class={['failure', { fault: isFault }]}>{note[text.language]}</p>
+      {#if program?.note}
+        <p class={['failure', { fault: program.isFault }]}>{program.note[text.language]}</p>
       {/if}
       {@render controls?.(client, 'open')}
     </ClientCard>
@@ -339,10 +340,12 @@
 
 <div class="stack" role="presentation" bind:this={stack} onpointerleave={() => (pinned = null)}>
   {#each frames as { key, members, isFramed } (key)}
-    {@const isDrawn = isFramed && (members[0]?.transactionalId !== null || draws('groupCoordinator'))}
+    {const isDrawn = $derived(
+      isFramed && (members[0]?.transactionalId !== null || draws('groupCoordinator')),
+    )}
     <div class={['frame', { drawn: isDrawn }]}>
       {#if isDrawn}
-        {@const id = members[0]?.transactionalId ?? members[0]?.groupId ?? ''}
+        {const id = $derived(members[0]?.transactionalId ?? members[0]?.groupId ?? '')}
         <p class="name" title={key}>
           {key.slice(0, key.length - id.length)}<Label text={abbreviateNamePrefix(id)} shorten={names.fit} />
         </p>

@@ -9,8 +9,8 @@
 </script>
 
 {#if comparison?.node === node}
-  {@const { field, sent, current } = comparison}
-  {@const sign = ['<', '=', '>'][Math.sign(sent - current) + 1] ?? '≠'}
+  {const { field, sent, current } = $derived(comparison)}
+  {const sign = $derived(['<', '=', '>'][Math.sign(sent - current) + 1] ?? '≠')}
   <p style:background="var(--status-{field === 'epoch' ? 'rejected' : 'committed'})">
     {t(`system.compared.${field}`, { sent, sign, current, type: node.split(':')[0] ?? '' })}
   </p>

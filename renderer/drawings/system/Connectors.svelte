@@ -65,7 +65,7 @@
 <div class="layer" aria-hidden="true">
   <svg aria-hidden="true">
     {#each [...lines, ...drawCardConnectors(cards, boxes)] as line}
-      {@const colour = `var(--${line.colour})`}
+      {const colour = $derived(`var(--${line.colour})`)}
       <path
         d={toPath(line.curve)}
         style:stroke={colour}

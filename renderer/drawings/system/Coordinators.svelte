@@ -104,10 +104,10 @@
 </script>
 
 {#snippet transactionCard(id: string)}
-  {@const transaction = view.transactions.find(({ transactionalId }) => transactionalId === id)}
-  {@const ownRecords = records.filter(({ transactionalId }) => transactionalId === id)}
-  {@const lateEnd = findLateEnd(view, `transaction:${id}`)?.outcome}
-  {@const hasVerdict = lateEnd === 'applied' || lateEnd === 'rejected'}
+  {const transaction = $derived(view.transactions.find(({ transactionalId }) => transactionalId === id))}
+  {const ownRecords = $derived(records.filter(({ transactionalId }) => transactionalId === id))}
+  {const lateEnd = $derived(findLateEnd(view, `transaction:${id}`)?.outcome)}
+  {const hasVerdict = $derived(lateEnd === 'applied' || lateEnd === 'rejected')}
   <CoordinatorCard
     title={t('system.transactionCoordinator')}
     node="transaction:{id}"
@@ -157,7 +157,7 @@
   {@render transactionCard(ownId)}
 {/if}
 {#if groupId !== null}
-  {@const group = view.groups.find((each) => each.groupId === groupId)}
+  {const group = $derived(view.groups.find((each) => each.groupId === groupId))}
   <CoordinatorCard
     title={t('system.groupCoordinator')}
     node="group:{groupId}"

@@ -41,11 +41,13 @@
 </script>
 
 {#each keyBy(cards, ({ node }) => node) as [key, card] (key)}
-  {@const { message } = card}
-  {@const title = message
-    ? formatTitle(message, t, labelKey(message.key, [...card.origins, ...card.destinations]))
-    : card.api}
-  {@const [origin, destination] = formatEnds(card, t)}
+  {const { message } = $derived(card)}
+  {const title = $derived(
+    message
+      ? formatTitle(message, t, labelKey(message.key, [...card.origins, ...card.destinations]))
+      : card.api,
+  )}
+  {const [origin, destination] = $derived(formatEnds(card, t))}
   <article
     class={[
       card.isDelivered ? 'delivered' : (message?.phase ?? 'repeated'),

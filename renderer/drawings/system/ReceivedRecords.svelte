@@ -93,9 +93,9 @@
     </li>
   {/if}
   {#each shown as record}
-    {@const { key, value, status } = record}
-    {@const isDeletion = isTombstone({ key, value })}
-    {@const { name, suffix } = layoutChip(record)}
+    {const { key, value, status } = $derived(record)}
+    {const isDeletion = $derived(isTombstone({ key, value }))}
+    {const { name, suffix } = $derived(layoutChip(record))}
     <li
       class={['record', { tombstone: isDeletion }]}
       data-names={joinNames(key, value)}

@@ -44,7 +44,7 @@
 </p>
 <ul aria-label={TOPIC}>
   {#each records as record, index}
-    {@const { state, partition, offset } = record}
+    {const { state, partition, offset } = $derived(record)}
     <li
       class={{
         latest: index === records.length - 1,

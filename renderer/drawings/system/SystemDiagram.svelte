@@ -289,7 +289,7 @@
   clients: readonly SystemClient[],
   previews: readonly string[] = [],
 )}
-  {@const databases = script?.databases.filter((each) => each.column === column) ?? []}
+  {const databases = $derived(script?.databases.filter((each) => each.column === column) ?? [])}
   {#if controls || clients.length > 0 || databases.length > 0 || previews.length > 0}
     <section class={column} aria-label={t(`system.${column}`)}>
       {#if !isPlain}

@@ -149,10 +149,11 @@
     </div>
   {/if}
   {#each keyBy(drawn, partitionName) as [key, lane] (key)}
-    {@const states =
+    {const states = $derived(
       view.protocol?.producerStates.filter(
         ({ partition }) => !hasSideLabels && partition === partitionName(lane),
-      ) ?? []}
+      ) ?? [],
+    )}
     <div
       class={[
         'partition',
@@ -163,13 +164,15 @@
       <div class="name" title={formatOffsets(lane)}>
         <b class="truncate"><Label text={partitionName(lane)} shorten={topicLabels.fitPartition} /></b>
         {#if lane.replication}
-          {@const { leader } = lane.replication}
+          {const { leader } = $derived(lane.replication)}
           <span class="faint">{leader < 0 ? t('lane.offline') : t('system.leader', { leader })}</span>
         {/if}
         {@render controls?.partition(lane)}
       </div>
       {#each states.slice(0, PRODUCER_STATES_MAX) as state}
-        {@const label = t('system.producerState', { ...state, lastSequence: String(state.lastSequence) })}
+        {const label = $derived(
+          t('system.producerState', { ...state, lastSequence: String(state.lastSequence) }),
+        )}
         {#if controls}
           <button
             type="button"

@@ -62,7 +62,7 @@
   </div>
 </header>
 <div class="columns">
-  <div class="side" class:playing={part === 'break'}>
+  <div class={['side', { playing: part === 'break' }]}>
     <div class="card parts">
       {#each PARTS as each, index (each)}
         <button

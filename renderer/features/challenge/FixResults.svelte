@@ -63,7 +63,7 @@
   </header>
   <div class="button-row">
     {#each NAMED_TRIALS as name (name)}
-      {@const trial = search?.[name]}
+      {const trial = $derived(search?.[name])}
       {#if trial}
         <Button onclick={() => open(trial)}>
           {t(`challenge.trial.${name}`)}

@@ -40,7 +40,7 @@
 </script>
 
 <section
-  class:won={view.isGoalReached}
+  class={{ won: view.isGoalReached }}
   aria-label={t('challenge.yourMove')}
   aria-busy={game.isBusy}
   bind:this={bar}

@@ -77,7 +77,7 @@
   {#if editable.length > 0}
     <dl class="mono">
       {#each editable as { name, scope, choices } (name)}
-        {@const value = program.settings[name] ?? choices[0]}
+        {const value = $derived(program.settings[name] ?? choices[0])}
         <div>
           <dt>{name} {scope === 'topic' || scope === 'cluster' ? t(`challenge.scope.${scope}`) : ''}</dt>
           <dd>
@@ -100,10 +100,10 @@
   {/if}
   <ol class="mono" bind:this={list}>
     {#each lines as { code, depth, step }, index (step?.statement ?? `fixed ${index}`)}
-      {@const here = instances.filter(({ statement }) => statement === step?.statement)}
+      {const here = $derived(instances.filter(({ statement }) => statement === step?.statement))}
       <li
         aria-current={here.length > 0 ? 'step' : undefined}
-        class:muted={!step?.isEnabled}
+        class={{ muted: !step?.isEnabled }}
         style:--depth={depth}
         {@attach here.length > 0 && reveal}
       >
@@ -125,7 +125,7 @@
             <span>{code}</span>
           {/if}
           {#each program.steps.length > 1 ? DIRECTIONS : [] as { by, icon, label } (by)}
-            {@const other = lines[index + by]?.step}
+            {const other = $derived(lines[index + by]?.step)}
             <IconButton
               {icon}
               size="small"

@@ -35,8 +35,8 @@
 <svg width="320" height="132" viewBox="0 0 320 132" aria-hidden="true">
   {#each from as sender, i (sender)}
     {#each to as receiver, j (receiver)}
-      {@const start = getY(i, from)}
-      {@const end = getY(j, to)}
+      {const start = $derived(getY(i, from))}
+      {const end = $derived(getY(j, to))}
       <path d="M107 {start}C150 {start} 160 {end} 211 {end}m-7 -4l7 4l-7 4" />
       <text class="mark" x="156" y={(start + end) / 2}>{marks[i + j] ?? ''}</text>
     {/each}

@@ -28,9 +28,8 @@
 </script>
 
 {#if view}
-  {@const { headline, body } = (demo.showsDetails ? formatNarration : formatDemoSlide)(
-    toDemoNarration(view),
-    text,
+  {const { headline, body } = $derived(
+    (demo.showsDetails ? formatNarration : formatDemoSlide)(toDemoNarration(view), text),
   )}
   <section class="demo" aria-label={text.t('demo.title')}>
     <div class="row">

@@ -19,7 +19,7 @@
 <div class="details">
   <CoordinatorPanel />
   {#each demo.topics as topic (topic)}
-    {@const lanes = labStore.lanes.value.filter((lane) => lane.topic === topic)}
+    {const lanes = $derived(labStore.lanes.value.filter((lane) => lane.topic === topic))}
     {#each labStore.processes.value.filter(
       ({ settings }) => settings.topic === topic,
     ) as process (process.id)}

@@ -34,7 +34,7 @@
   <!-- biome-ignore lint/a11y/noStaticElementInteractions: the panel covers the log, so a click on any of its buttons closes it -->
   <div class="actions" role="presentation" onclick={() => (isOpen = false)}>
     {#each producers as process (process.id)}
-      {@const name = t('figure.producerName', { id: toProcessLabel(process.id) })}
+      {const name = $derived(t('figure.producerName', { id: toProcessLabel(process.id) }))}
       <section class="button-row" aria-label={name}>
         <b class="space">{name}</b>
         <ProcessActions {process} />

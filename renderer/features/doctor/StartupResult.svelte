@@ -47,13 +47,13 @@
     {/if}
     <p class="advice">{text.t('doctor.getLog')}</p>
   {:else}
-    {@const { format, client, profile } = result}
+    {const { format, client, profile } = $derived(result)}
     <p>
       {text.t(format === 'client-log' ? 'doctor.readAsLog' : 'doctor.readAs', { format, client, profile })}
     </p>
   {/if}
   {#if result.springProfiles}
-    {@const { active, available } = result.springProfiles}
+    {const { active, available } = $derived(result.springProfiles)}
     {#if result.starts !== null}
       <p>{text.t('doctor.springProfiles', { profiles: active.join(', ') })}</p>
     {/if}

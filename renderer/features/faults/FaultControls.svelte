@@ -41,8 +41,8 @@
   <span>{t(session.lacks('faults') ? 'remoteLab.noFaults' : 'fault.title')}</span>
   <div class="button-row">
     {#each isProducer ? PRESETS : [] as preset (preset.kind)}
-      {@const active = rules.find(
-        (fault) => fault.rule.match.clientId === clientId && findPreset(fault) === preset,
+      {const active = $derived(
+        rules.find((fault) => fault.rule.match.clientId === clientId && findPreset(fault) === preset),
       )}
       <Button
         size="small"
@@ -60,8 +60,10 @@
       </Button>
     {/each}
     {#if offsetCommit !== undefined}
-      {@const active = rules.find(
-        (fault) => fault.rule.match.clientId === offsetCommit?.clientId && holdsOffsetCommit(fault),
+      {const active = $derived(
+        rules.find(
+          (fault) => fault.rule.match.clientId === offsetCommit?.clientId && holdsOffsetCommit(fault),
+        ),
       )}
       <Button
         size="small"

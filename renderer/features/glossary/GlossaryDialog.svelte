@@ -56,8 +56,10 @@
   {#key query}
     <div class="list">
       {#each shown as definition (`${definition.kind} ${definition.id}`)}
-        {@const lessons = findLessons(glossary.lessons, definition).slice(0, LESSONS_MAX)}
-        {@const errorText = [query, definition.id].find((each) => findErrorId(each) === definition.id)}
+        {const lessons = $derived(findLessons(glossary.lessons, definition).slice(0, LESSONS_MAX))}
+        {const errorText = $derived(
+          [query, definition.id].find((each) => findErrorId(each) === definition.id),
+        )}
         <article aria-label={definition.name}>
           <header>
             <h3>{definition.name}</h3>

@@ -63,7 +63,7 @@
     {/if}
   </Panel>
 {:else}
-  {@const groupId = shown.groupId}
+  {const groupId = $derived(shown.groupId)}
   <Panel title={t('groups.list')} count={groups.length}>
     <div class="short">
       <Table

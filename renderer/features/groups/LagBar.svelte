@@ -25,7 +25,7 @@
 {:else if counts === null}
   <span class="faint">{t('groups.unavailable')}</span>
 {:else}
-  {@const kinds = LAG_KINDS.filter((kind) => counts[kind] > 0)}
+  {const kinds = $derived(LAG_KINDS.filter((kind) => counts[kind] > 0))}
   <div class="lag">
     <div class="bar" aria-hidden="true">
       {#each kinds as kind (kind)}

@@ -50,7 +50,7 @@
   {#if row.committedOffset === null}
     –
   {:else}
-    {@const offset = row.committedOffset}
+    {const offset = $derived(row.committedOffset)}
     <button
       type="button"
       class="link"
@@ -63,9 +63,9 @@
 {/snippet}
 {#snippet pendingCell(row: PartitionLagView)}
   {#each row.pendingOffsets as { offset, producerId }}
-    {@const id = labWindow.transactions.list.value.find(
-      (each) => each.producerId === producerId,
-    )?.transactionalId}
+    {const id = $derived(
+      labWindow.transactions.list.value.find((each) => each.producerId === producerId)?.transactionalId,
+    )}
     <span class="pending">
       {offset}
       {#if id === undefined}

@@ -138,11 +138,13 @@
       action={{ label: text.t('logs.clearFilter'), onSelect: () => (logs.filterText = '') }}
     />
   {:else}
-    {@const [title, body] = explainEmptyLog(partition, {
-      isLive: source.isLive,
-      isLab: source.capabilities.hasBrokerControl,
-      isSingleFile: source.view?.kind === 'file',
-    })}
+    {const [title, body] = $derived(
+      explainEmptyLog(partition, {
+        isLive: source.isLive,
+        isLab: source.capabilities.hasBrokerControl,
+        isSingleFile: source.view?.kind === 'file',
+      }),
+    )}
     <EmptyState title={text.t(title)} text={body && text.t(body, { offset: partition.logEndOffset })} />
   {/if}
 {/snippet}

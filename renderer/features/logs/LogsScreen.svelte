@@ -81,7 +81,7 @@
         {/key}
       {/if}
       {#if partition.copy}
-        {@const { directory, count, notes = [] } = partition.copy}
+        {const { directory, count, notes = [] } = $derived(partition.copy)}
         <p class="copy">
           {[text.t('opened.copy', { directory, count }), ...notes.map((note) => text.format(note))].join(' ')}
         </p>

@@ -79,9 +79,9 @@
   <Panel title={text.t('logs.partitions')} isFilled known={logs.partitions.known}>
     <NameFilter names={[...topics, ...folders, ...files.map(({ name }) => name)]}>
       {#snippet children(matches)}
-        {@const matching = visiblePartitions.filter(({ topic }) => matches.has(topic))}
-        {@const matchingFolders = folders.filter((name) => matches.has(name))}
-        {@const matchingFiles = files.filter(({ name }) => matches.has(name))}
+        {const matching = $derived(visiblePartitions.filter(({ topic }) => matches.has(topic)))}
+        {const matchingFolders = $derived(folders.filter((name) => matches.has(name)))}
+        {const matchingFiles = $derived(files.filter(({ name }) => matches.has(name)))}
         <div
           class="topics"
           role="toolbar"
@@ -91,7 +91,7 @@
         >
           {#each groupBy(matching.slice(0, LISTED_MAX), ({ topic }) => topic) as [topic, partitions] (topic)}
             {#if partitions[0]?.isInternal}
-              {@const Chevron = expandedTopics.has(topic) ? ChevronDown : ChevronRight}
+              {const Chevron = $derived(expandedTopics.has(topic) ? ChevronDown : ChevronRight)}
               <h3>
                 <button
                   type="button"
@@ -109,7 +109,7 @@
               </h3>
             {/if}
             {#each partitions.filter(isListed) as partition (partition.partition)}
-              {@const name = formatPartitionLabel(partition)}
+              {const name = $derived(formatPartitionLabel(partition))}
               <button
                 type="button"
                 class="tree-item mono"

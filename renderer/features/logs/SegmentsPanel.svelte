@@ -68,8 +68,8 @@
   {#snippet tools()}
     <LegendList lanes={[{ batches: batches.filter(({ marker }) => marker === null) }]} />
     {#if segments.length >= SLIDER_SEGMENTS_MIN}
-      {@const number = findSegmentIndex(segments, focusOffset) + 1}
-      {@const position = t('logs.segmentNumber', { number, count: segments.length })}
+      {const number = $derived(findSegmentIndex(segments, focusOffset) + 1)}
+      {const position = $derived(t('logs.segmentNumber', { number, count: segments.length }))}
       <input
         type="range"
         min="1"

@@ -78,7 +78,7 @@
   }
 </script>
 
-<div class="status" class:stepped={sandbox.stepping.isActive}>
+<div class={['status', { stepped: sandbox.stepping.isActive }]}>
   <div class="space" role="status" aria-label={t('sandbox.status')}>
     <h2>{headline}</h2>
     <p>

@@ -59,9 +59,9 @@
 
 <!-- Kill and Start share one element, as do Pause and Resume, so that keyboard focus survives the state change. -->
 {#snippet controls(nodeId: number)}
-  {@const state = session.lab?.brokers.find((broker) => broker.nodeId === nodeId)?.state}
-  {@const isPaused = state === 'paused'}
-  {@const isUp = isPaused || state === 'running'}
+  {const state = $derived(session.lab?.brokers.find((broker) => broker.nodeId === nodeId)?.state)}
+  {const isPaused = $derived(state === 'paused')}
+  {const isUp = $derived(isPaused || state === 'running')}
   <Button
     size="small"
     name="{isUp ? 'killBroker' : 'startBroker'}-{nodeId}"

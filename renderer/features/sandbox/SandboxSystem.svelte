@@ -114,9 +114,9 @@
 {/snippet}
 
 {#snippet fenced({ transactionalId }: SystemClient)}
-  {@const isOfRecipe = recipes.run?.process.settings.transactionalId === transactionalId}
+  {const isOfRecipe = $derived(recipes.run?.process.settings.transactionalId === transactionalId)}
   <!-- The recipe would release a waiting message, which may be the user's own late write. -->
-  {@const isBusy = recipes.isRunning || Boolean(labStore.system.value?.protocol?.waiting.length)}
+  {const isBusy = $derived(recipes.isRunning || Boolean(labStore.system.value?.protocol?.waiting.length))}
   {#if lateWrite && !isOfRecipe && !isBusy && !rerun.view && !session.lacks('control') && !cursor.isPast}
     <button
       type="button"
@@ -152,7 +152,7 @@
 {/snippet}
 
 {#snippet topic(name: string)}
-  {@const edited = labStore.sandboxTopics.value.find((each) => each.name === name)}
+  {const edited = $derived(labStore.sandboxTopics.value.find((each) => each.name === name))}
   <IconButton
     size="small"
     icon={Sliders}

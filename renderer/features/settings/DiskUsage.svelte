@@ -12,7 +12,7 @@
 </script>
 
 {#if usage.value}
-  {@const { totalBytes, savedRunBytes, otherClusterBytes } = usage.value}
+  {const { totalBytes, savedRunBytes, otherClusterBytes } = $derived(usage.value)}
   <p>
     {t('diskUsage.total', { size: formatBytes(totalBytes) })}
     {savedRunBytes > 0 ? t('diskUsage.savedRuns', { size: formatBytes(savedRunBytes) }) : ''}

@@ -40,7 +40,7 @@
       </SettingRow>
     </Panel>
     <Panel title={t('settings.data')}>
-      {@const { logDirectory } = session.lab}
+      {const { logDirectory } = $derived(session.lab)}
       {#if logDirectory !== null}
         <SettingRow name={t('settings.logFolder')} help={t('settings.logFolder.help')}>
           <CommandBlock command={logDirectory} />

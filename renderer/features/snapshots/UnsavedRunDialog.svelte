@@ -11,7 +11,7 @@
 </script>
 
 {#if snapshots.failedSave}
-  {@const { message, hint, answer } = snapshots.failedSave}
+  {const { message, hint, answer } = $derived(snapshots.failedSave)}
   <Dialog
     isOpen
     title={t('unsavedRun.title')}

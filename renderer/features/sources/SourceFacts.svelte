@@ -47,8 +47,8 @@
   {:else if !source.isLive}
     <li><Chip label={text.t('source.readOnly')} /></li>
     {#if source.view?.archive}
-      {@const { archiveId, checks } = source.view.archive}
-      {@const count = checks.filter(({ outcome }) => outcome === 'bad').length}
+      {const { archiveId, checks } = $derived(source.view.archive)}
+      {const count = $derived(checks.filter(({ outcome }) => outcome === 'bad').length)}
       <li>
         <button type="button" onclick={() => labWindow.selection.select({ kind: 'archive', archiveId })}>
           {text.t('snapshots.details')}
@@ -90,7 +90,7 @@
       </li>
     {/if}
   {:else if lab.remote?.isSelected}
-    {@const { isWritable, failure, securityProtocol } = lab.remote}
+    {const { isWritable, failure, securityProtocol } = $derived(lab.remote)}
     <li>
       <Chip
         glyph={isWritable ? 'depends' : null}

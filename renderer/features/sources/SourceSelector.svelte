@@ -102,7 +102,7 @@
         type="button"
         {...props}
         aria-keyshortcuts="S"
-        class:archive={source.view?.archive}
+        class={{ archive: source.view?.archive }}
         title={source.view && !source.view.archive ? source.view.path : source.name}
       >
         <span>{t('source.label')}</span>
@@ -170,7 +170,7 @@
   </DropdownMenu.Portal>
 </DropdownMenu.Root>
 {#if toDelete}
-  {@const { id, title, hint } = toDelete}
+  {const { id, title, hint } = $derived(toDelete)}
   <Dialog
     isOpen
     title={t('savedRun.delete.title')}

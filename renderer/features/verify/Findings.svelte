@@ -29,8 +29,8 @@
 </script>
 
 {#if violation}
-  {@const index = violations.indexOf(violation)}
-  {@const nextId = violations[(index + 1) % violations.length]?.trialIds[0]}
+  {const index = $derived(violations.indexOf(violation))}
+  {const nextId = $derived(violations[(index + 1) % violations.length]?.trialIds[0])}
   <Panel
     title={t('verify.cause')}
     subtitle={violation.reproduced.of > 0 ? t('verify.reproduced', violation.reproduced) : undefined}

@@ -59,13 +59,15 @@
 </script>
 
 {#snippet icon({ status, anomaly }: GridTrial)}
-  {@const StatusIcon = status === 'running' && anomaly ? Hourglass : ICONS[status]}
+  {const StatusIcon = $derived(status === 'running' && anomaly ? Hourglass : ICONS[status])}
   <StatusIcon size={14} aria-hidden="true" />
 {/snippet}
 
 {#snippet button(first: GridTrial, cell: readonly GridTrial[])}
-  {@const { id, row, column, phase, status, anomaly } = first}
-  {@const label = `${row}, ${column}${phase ? `, ${t(`trials.phase.${phase}`)}` : ''}: ${formatResult(first)}`}
+  {const { id, row, column, phase, status, anomaly } = $derived(first)}
+  {const label = $derived(
+    `${row}, ${column}${phase ? `, ${t(`trials.phase.${phase}`)}` : ''}: ${formatResult(first)}`,
+  )}
   <button
     type="button"
     class={status}
@@ -83,7 +85,7 @@
 {/snippet}
 
 <div class="scroller">
-  <table aria-label={t('trials.title')} class:divided={hasPhases} {@attach attachRovingTabindex}>
+  <table aria-label={t('trials.title')} class={{ divided: hasPhases }} {@attach attachRovingTabindex}>
     <thead>
       <tr>
         <td></td>

@@ -123,7 +123,7 @@
         </KnownContent>
       </div>
       {#if shown && tab !== 'records'}
-        {@const step = shown.index + 1}
+        {const step = $derived(shown.index + 1)}
         <nav aria-label={t('replay.steps')}>
           <p aria-live="polite">
             <b>{t('stepper.step', { step, count: replay.steps.length })}</b>

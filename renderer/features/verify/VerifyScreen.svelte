@@ -55,7 +55,7 @@
   {/if}
 </KnownContent>
 {#if verify.resetToConfirm !== null}
-  {@const { command, directory } = verify.resetToConfirm.reset}
+  {const { command, directory } = $derived(verify.resetToConfirm.reset)}
   <Dialog isOpen title={t('verify.reset.title')} onClose={cancel}>
     <div class="reset">
       <pre class="mono">{command}</pre>
@@ -68,7 +68,7 @@
   </Dialog>
 {/if}
 {#if verify.targetToConfirm !== null}
-  {@const target = verify.targetToConfirm}
+  {const target = $derived(verify.targetToConfirm)}
   <Dialog isOpen title={t('verify.discard.title')} onClose={cancel}>
     <p>{t('verify.discard.body')}</p>
     {#snippet actions()}

@@ -6,7 +6,7 @@
 </script>
 
 {#each text.split(RECORD_NAME) as piece, at (at)}
-  <span class:name={at % 2 === 1}>{piece}</span>
+  <span class={{ name: at % 2 === 1 }}>{piece}</span>
 {/each}
 
 <style>

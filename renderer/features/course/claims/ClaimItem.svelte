@@ -106,22 +106,22 @@
     {@render quote(claimText, claimRuns.map(judgeClaim))}
   {/if}
   {#each scenarios as { id, variants } (id)}
-    {@const ownRuns = runs.filter(({ scenario }) => scenario === id)}
-    {@const statement = courseText?.scenarios[id]?.statement}
+    {const ownRuns = $derived(runs.filter(({ scenario }) => scenario === id))}
+    {const statement = $derived(courseText?.scenarios[id]?.statement)}
     {#if statement}
       {@render quote({ statement }, ownRuns.map(judgeClaim))}
     {/if}
     <div class="row">
       {#if view?.current?.scenario === id}
-        {@const { steps } = view.current}
-        {@const step = Math.max(1, steps.filter(({ state }) => state !== 'waiting').length)}
+        {const { steps } = $derived(view.current)}
+        {const step = $derived(Math.max(1, steps.filter(({ state }) => state !== 'waiting').length))}
         <Progress label={t('lesson.running')} value={null} />
         <span role="status">{t('scenarios.step', { step, count: steps.length })}</span>
         <Button size="small" onclick={() => replaceRun(null)}>{t('action.cancel')}</Button>
       {:else}
         <!-- The other versions are offered once there is a result to compare them with. -->
         {#each ownRuns.length > 0 ? variants : variants.slice(0, 1) as variant (formatVariant(variant))}
-          {@const { profile, transactionVersion } = variant}
+          {const { profile, transactionVersion } = $derived(variant)}
           <Button
             size="small"
             onclick={() => replaceRun({ scenario: id, variant: { profile, transactionVersion } })}

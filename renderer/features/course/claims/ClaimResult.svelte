@@ -10,7 +10,7 @@
 <SourceLabels sources={run.outcome.sources} />
 <dl>
   {#each run.checks as check, i (i)}
-    {@const [label, value] = formatCheck(check, run)}
+    {const [label, value] = $derived(formatCheck(check, run))}
     <div>
       <dt>{label}</dt>
       <dd class={{ failed: check.result === 'failed' }}>{value}</dd>

@@ -104,11 +104,16 @@
           </tr>
         </thead>
         <tbody>
-          {#each assignments.hashes as { hash, sameAsJavaCount, moved, fixedPartitionCount }, hashIndex (hash)}
+          {#each assignments.hashes as {
+            hash,
+            sameAsJavaCount,
+            moved,
+            fixedPartitionCount,
+          }, hashIndex (hash)}
             <tr>
               <th scope="row">{CLIENTS[hash]}</th>
               {#each assignments.keys as keyResult, i (i)}
-                {@const assignment = keyResult.partitionChoices[hashIndex]}
+                {const assignment = $derived(keyResult.partitionChoices[hashIndex])}
                 {#if assignment}
                   <td
                     class={[

@@ -22,9 +22,10 @@
   const recipe = $derived(RECIPES.find(({ id }) => id === link.recipe));
   let isProgramOpen = $state(false);
 
-  /** For a button that removes this page, which would leave the focus on the body. */
-  function focusMain({ currentTarget }: { readonly currentTarget: HTMLElement }): void {
+  /** Runs the action of a button that removes this page, which would leave the focus on the body. */
+  function leave({ currentTarget }: { readonly currentTarget: HTMLElement }, action: () => unknown): void {
     currentTarget.closest('main')?.focus();
+    action();
   }
 
   /** Opens the end of the run, with the batch and the file that the last step showed, if any. */
@@ -52,13 +53,15 @@
 
 <div>
   {#if recipe}
-    <p onclickcapture={focusMain}>
-      <Button icon={FlaskConical} onclick={() => void recipes.open(recipe)}>{t('lesson.sandbox')}</Button>
+    <p>
+      <Button icon={FlaskConical} onclick={(event) => leave(event, () => recipes.open(recipe))}
+        >{t('lesson.sandbox')}</Button
+      >
       {t('lesson.sandbox.about', { recipe: t(`recipe.${recipe.id}`), tab: recipe.tab ?? 'system' })}
     </p>
   {/if}
-  <p onclickcapture={focusMain}>
-    <Button icon={ScanSearch} onclick={() => void labWindow.attempt(() => inspect(disk))}
+  <p>
+    <Button icon={ScanSearch} onclick={(event) => leave(event, () => labWindow.attempt(() => inspect(disk)))}
       >{t('lesson.inspect')}</Button
     >
     {t('lesson.inspect.about', { tab: link.tab })}

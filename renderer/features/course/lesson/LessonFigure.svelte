@@ -79,7 +79,7 @@
 </script>
 
 {#snippet actions(site: ActionSite)}
-  {@const action = lesson.page?.action}
+  {const action = $derived(lesson.page?.action)}
   {#if action && findSite(action) === site}
     <div class="action" data-no-image>
       <Button size="small" aria-current="step" onclick={() => act(() => lesson.goTo(lesson.index + 1))}
@@ -133,7 +133,7 @@
       action={{ label: text.t('lesson.again'), onSelect: () => void lesson.choose(lesson.choice) }}
     />
   {:else if scene}
-    {@const isScaled = isSlide || ['system', 'lanes', 'delivery', 'disk'].includes(scene.diagram)}
+    {const isScaled = $derived(isSlide || ['system', 'lanes', 'delivery', 'disk'].includes(scene.diagram))}
     <div class={['fill-column', { padded: isScaled }]}>
       <SceneFigure
         {scene}

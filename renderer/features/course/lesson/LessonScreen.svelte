@@ -116,7 +116,7 @@
     <p class="body"><Sentence parts={sentences.body} /></p>
   {/if}
   {#if page?.kind === 'answer' && typeof prediction === 'number'}
-    {@const isCorrect = prediction === lesson.answer}
+    {const isCorrect = $derived(prediction === lesson.answer)}
     <p class="feedback">
       <Chip
         glyph={isCorrect ? 'holds' : 'fails'}

@@ -69,10 +69,10 @@
   <ErrorBlock isBar {...formatFailure(failure, text)} />
 {:else if result}
   <Panel title={text.t('findings.list')} count={result.findings.length} isFilled>
-    {#each groupBy(
-      result.findings,
-      ({ severity, title }) => `${severity} ${title.text}`,
-    ) as [key, findings] (key)}
+    {#each groupBy(result.findings, ({ severity, title }) => `${severity} ${title.text}`) as [
+      key,
+      findings,
+    ] (key)}
       <FindingGroup {key} {findings} onAbort={(finding) => (abortTarget = finding.openTransaction)} />
     {:else}
       <EmptyState

@@ -61,7 +61,8 @@
     text={text.format(diagnosisMessage('diagnosis.unknownError'))}
   />
 {:else if explanation}
-  {@const { error, clientError, title, description, note, transactionalIds, causes, facts } = explanation}
+  {const { error, clientError, title, description, note, transactionalIds, causes, facts } =
+    $derived(explanation)}
   <Panel
     title={text.format(title)}
     subtitle={error

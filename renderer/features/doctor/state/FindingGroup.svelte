@@ -42,7 +42,7 @@
 {#if findings.length === 1}
   {@render cards()}
 {:else if first}
-  {@const { severity, title } = first}
+  {const { severity, title } = $derived(first)}
   <details
     bind:open={isOpen}
     ontoggle={({ currentTarget }) => diagnosis.openGroups.set(key, currentTarget.open)}

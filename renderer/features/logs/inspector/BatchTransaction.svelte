@@ -88,8 +88,8 @@
     {#if transaction === null}
       <p class="prose">{t('inspector.gone.body')}</p>
     {:else}
-      {@const { completeness, marker, status } = transaction}
-      {@const id = batch.transactionalId}
+      {const { completeness, marker, status } = $derived(transaction)}
+      {const id = $derived(batch.transactionalId)}
       {#if count === 0 || completeness !== 'complete'}
         <p class="prose">
           <TermText

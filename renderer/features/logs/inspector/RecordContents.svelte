@@ -84,8 +84,9 @@
     {:else if content.sizeBytes === 0}
       <span class="null">{text.t('inspector.content.empty')}</span>
     {:else}
-      {@const readings =
-        content.form === 'hex' && !content.decoded?.json ? listNumberReadings(content.text) : []}
+      {const readings = $derived(
+        content.form === 'hex' && !content.decoded?.json ? listNumberReadings(content.text) : [],
+      )}
       {#if content.decoded}
         <span class="size">{content.decoded.label}</span>
         {#if content.decoded.json !== null}
@@ -114,7 +115,7 @@
   {#if contents !== null}
     <div style:display="contents" style:visibility={isStale ? 'hidden' : undefined}>
       {#if contents.stored}
-        {@const { summary, key, value } = contents.stored}
+        {const { summary, key, value } = $derived(contents.stored)}
         <p class="message">
           {[summary.key, summary.value]
             .map((part) => (part ? formatInternalRecord(part, text) : '…'))

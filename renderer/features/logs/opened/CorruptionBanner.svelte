@@ -111,7 +111,7 @@
 </script>
 
 {#if corruption}
-  {@const isNote = isRebuildable(corruption)}
+  {const isNote = $derived(isRebuildable(corruption))}
   <div class={['banner', { note: isNote }]} role={isNote ? 'note' : 'alert'}>
     <Glyph name={isNote ? 'notRun' : 'fails'} size={16} />
     <div class="message">

@@ -91,7 +91,7 @@
   {:else if job.wasCancelled}
     <p role="status">{text.t('search.cancelled')}</p>
   {:else if result}
-    {@const [failure] = result.failures}
+    {const [failure] = $derived(result.failures)}
     <p role="status">
       {text.t(result.isTruncated ? 'search.truncated' : 'search.count', {
         count: result.matches.length,

@@ -65,7 +65,7 @@
     />
   {/if}
 {:else}
-  {@const summary = result.partition}
+  {const summary = $derived(result.partition)}
   <div class="summary">
     <div class="top">
       <OffsetSummaryBar {summary} />

@@ -95,12 +95,12 @@
     text={text.format(details.failure.localizable.message)}
   />
 {:else if details.result?.id === selected.id}
-  {@const { write } = details.result}
+  {const { write } = $derived(details.result)}
   {#if write === null}
     <MissingDetails title={partition} />
   {:else}
-    {@const fencedRequests = write.currentEpoch === null ? [] : findFencedRequests(write)}
-    {@const failedCheck = write.isInjected ? undefined : write.checks.at(-1)}
+    {const fencedRequests = $derived(write.currentEpoch === null ? [] : findFencedRequests(write))}
+    {const failedCheck = $derived(write.isInjected ? undefined : write.checks.at(-1))}
     <InspectorHeader glyph="rejected" title={text.t('rejection.title')} />
     <InspectorSection>
       <b class="mono">{formatErrorLabel(write.errorCode)}</b>

@@ -13,7 +13,7 @@
     <li class={line.tone}>
       <time>{formatRelativeTime(line.atMs, labWindow.runStartMs)}</time>
       {#if line.frame !== null}
-        {@const { frame } = line}
+        {const frame = $derived(line.frame)}
         <button type="button" onclick={() => labWindow.selectFrame(frame)}>{line.text}</button>
       {:else}
         <span>{line.text}</span>

@@ -12,6 +12,6 @@
 {#if process.openTransaction !== null}
   <Chip glyph="open" label={t('process.transactionOpen')} isFlat wraps />
 {:else if marker}
-  {@const glyph = marker.type === 'COMMIT' ? 'committed' : 'aborted'}
+  {const glyph = $derived(marker.type === 'COMMIT' ? 'committed' : 'aborted')}
   <Chip {glyph} label={t(`process.outcome.${glyph}`)} isFlat wraps />
 {/if}

@@ -114,7 +114,7 @@
 
 <!-- Opposite actions share one element, so that keyboard focus survives the state change. -->
 {#snippet lifecycle()}
-  {@const toggle = process?.state === 'paused' ? 'resume' : 'pause'}
+  {const toggle = $derived(process?.state === 'paused' ? 'resume' : 'pause')}
   {#if !isDead}
     {@render command(
       toggle,
@@ -146,8 +146,8 @@
         >
       {/if}
       {#if producer && hasAllButtons}
-        {@const { recordsPerTransaction, list } = producer.settings}
-        {@const remaining = (list?.count ?? Infinity) - (producer.list?.position ?? 0)}
+        {const { recordsPerTransaction, list } = $derived(producer.settings)}
+        {const remaining = $derived((list?.count ?? Infinity) - (producer.list?.position ?? 0))}
         <button
           type="button"
           class="record"

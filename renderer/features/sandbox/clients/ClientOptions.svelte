@@ -38,7 +38,7 @@
   {#if external}
     <ExternalClientPanel client={external} />
   {:else if process}
-    {@const { settings, id } = process}
+    {const { settings, id } = $derived(process)}
     {#if settings.consumer}
       {t('member.commitMode')}
       <SegmentedControl

@@ -96,7 +96,7 @@
   >
   <div class="line wide">
     {#if producer}
-      {@const { list } = producer.settings}
+      {const { list } = $derived(producer.settings)}
       <span class="caption">{t('compare.records', { label: toProcessLabel(producer.id) })}</span>
       <button
         type="button"
@@ -125,7 +125,7 @@
       {/if}
     </p>
     {#if job.progress}
-      {@const { doneBytes: done, totalBytes: total } = job.progress}
+      {const { doneBytes: done, totalBytes: total } = $derived(job.progress)}
       <Progress label={t('compare.running')} value={total ? done / total : 0} />
     {/if}
   </div>

@@ -59,7 +59,7 @@
   {#if failure}
     <ErrorBlock title={t('copy.impossible')} {...formatFailureDetails(failure, text)} />
   {:else if plan.result}
-    {@const { topics, clients, omittedClients } = plan.result}
+    {const { topics, clients, omittedClients } = $derived(plan.result)}
     <ul>
       <li>
         {t('copy.fromEnd')}

@@ -52,7 +52,7 @@
 {/snippet}
 
 {#if view}
-  {@const { sentRecords, waitingRecords, lingerMs } = view.accumulator}
+  {const { sentRecords, waitingRecords, lingerMs } = $derived(view.accumulator)}
   <DiagramFrame name="producer" label={text.t('batches.diagram')}>
     <ProducerStages
       {view}

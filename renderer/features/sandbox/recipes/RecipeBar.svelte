@@ -47,8 +47,8 @@
         <NextButton name="recipeStep">{formatAction(progress.action, session.brokerCount, t)}</NextButton>
       {:else if run && progress}
         {#if progress.status === 'reached'}
-          {@const { marker } = progress}
-          {@const result = formatProgress(run, progress, t)}
+          {const { marker } = $derived(progress)}
+          {const result = $derived(formatProgress(run, progress, t))}
           {#if marker}
             <Button onclick={() => selection.selectBatch(marker, marker.offset)}
               >{t('recipe.showMarker')}</Button

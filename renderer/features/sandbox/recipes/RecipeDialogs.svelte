@@ -15,7 +15,7 @@
     ><RecipeList /></Dialog
   >
 {:else if recipes.unconfirmed}
-  {@const recipe = recipes.unconfirmed}
+  {const recipe = $derived(recipes.unconfirmed)}
   <BrokerCountDialog
     onRestart={() => recipes.restartWith(recipe)}
     onClose={() => (recipes.unconfirmed = null)}

@@ -20,7 +20,7 @@
       <h3>{text.t(`recipe.subject.${subject}`)}</h3>
       <ul>
         {#each members as recipe (recipe.id)}
-          {@const isUnsupported = recipe.needs !== undefined && session.lacks(recipe.needs)}
+          {const isUnsupported = $derived(recipe.needs !== undefined && session.lacks(recipe.needs))}
           <li>
             <button
               type="button"

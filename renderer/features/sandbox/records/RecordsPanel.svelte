@@ -64,9 +64,9 @@
 <svelte:window onbeforeunload={() => void sandbox.recordsEditor?.commit()} />
 
 {#snippet panel(editor: RecordsEditor, process: ProcessView)}
-  {@const title = t('compose.title', { process: toProcessLabel(editor.processId) })}
-  {@const { topic: ownTopic, list } = process.settings}
-  {@const isAsking = askingEditor === editor && editor.mode === 'list' && list !== undefined}
+  {const title = $derived(t('compose.title', { process: toProcessLabel(editor.processId) }))}
+  {const { topic: ownTopic, list } = $derived(process.settings)}
+  {const isAsking = $derived(askingEditor === editor && editor.mode === 'list' && list !== undefined)}
   {#snippet sending()}
     <Select
       label={t('topic.label')}
@@ -115,7 +115,7 @@
       />
       <IconButton icon={X} label={t('ui.close')} onclick={() => sandbox.closeRecords()} />
     </header>
-    {#if isAsking}
+    {#if isAsking && list}
       <div class="button-row" style:align-items="center">
         <p class="space">{t('compose.patternReplaces', { count: list.count })}</p>
         <Button onclick={() => replaceList(editor)}>{t('compose.replaceList')}</Button>

@@ -36,9 +36,11 @@
     <span>{t('stepping.count', { count })}</span>
   {/if}
   {#if isOn && !recipes.isRunning}
-    {@const scope = target
-      ? t('stepping.target', { name: target.transactionalId ?? toProcessLabel(target.process) })
-      : t('stepping.noTarget')}
+    {const scope = $derived(
+      target
+        ? t('stepping.target', { name: target.transactionalId ?? toProcessLabel(target.process) })
+        : t('stepping.noTarget'),
+    )}
     <span class="truncate" title={scope}>{scope}</span>
   {/if}
 </fieldset>

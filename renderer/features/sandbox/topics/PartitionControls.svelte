@@ -43,7 +43,7 @@
   {/each}
 </fieldset>
 {#if unconfirmed}
-  {@const { action, foreign } = unconfirmed}
+  {const { action, foreign } = $derived(unconfirmed)}
   <ForeignRecordsDialog
     {name}
     {foreign}

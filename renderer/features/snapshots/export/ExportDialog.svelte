@@ -160,7 +160,7 @@
         <b>{t('export.unsentRecords', { count: plan.unsentRecordCount })}</b>
       {/if}
       {#if plan && format === 'fence' && plan.experiment !== 'empty' && plan.experiment !== 'remote'}
-        {@const isIncluded = plan.experiment === 'whole' || plan.experiment === 'partial'}
+        {const isIncluded = $derived(plan.experiment === 'whole' || plan.experiment === 'partial')}
         <p class="description">
           {t('export.experiment', {
             state: isIncluded && snapshots.isRedacted ? 'redacted' : plan.experiment,
@@ -255,7 +255,7 @@
       {/if}
     </div>
     {#if exportedFile?.path}
-      {@const { path } = exportedFile}
+      {const path = $derived(exportedFile.path)}
       <Button onclick={() => desktop?.showInFolder(path)}>{t('snapshots.showInFolder')}</Button>
     {/if}
     <Button kind="primary" type="submit" form={id} isBusy={job.isRunning} disabled={!canExport}>

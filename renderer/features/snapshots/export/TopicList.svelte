@@ -92,7 +92,7 @@
   <KnownContent known={snapshots.topics.known}>
     <div class="rows" style:--rows={VISIBLE_ROWS + 0.5}>
       {#each shown as topic (topic.key)}
-        {@const isTicked = snapshots.ticked.has(topic.key)}
+        {const isTicked = $derived(snapshots.ticked.has(topic.key))}
         <label>
           <input type="checkbox" checked={isTicked} onchange={() => snapshots.tick([topic], !isTicked)}>
           <span class="mono"><Label text={topic.name} shorten={labels.fit} /></span>
@@ -111,9 +111,11 @@
     <!-- The unticked rows come last, where they can be scrolled out of view. -->
     <p class="unticked truncate">
       {#if unticked.length > 0}
-        {@const names = unticked
-          .slice(0, UNTICKED_NAMES_MAX)
-          .map((topic, _, { length }) => formatUnticked(topic, UNTICKED_WIDTH / length))}
+        {const names = $derived(
+          unticked
+            .slice(0, UNTICKED_NAMES_MAX)
+            .map((topic, _, { length }) => formatUnticked(topic, UNTICKED_WIDTH / length)),
+        )}
 
         {t('export.unticked', { topics: formatNames({ names, more: unticked.length - names.length }, t) })}
       {/if}

@@ -26,8 +26,8 @@
 
 <InspectorSection title={variant === null ? title : `${title} (${variant})`}>
   {#each outcomes as { checks, ...outcome }}
-    {@const run = { outcome, checks, variant, text: messages, language: text.language }}
-    {@const claim = courseText?.claims[outcome.claim]}
+    {const run = $derived({ outcome, checks, variant, text: messages, language: text.language })}
+    {const claim = $derived(courseText?.claims[outcome.claim])}
     <p class="prose">
       <span class="mono">{outcome.claim}</span> “{messages?.statement ?? claim?.statement ?? ''}”
     </p>

@@ -74,7 +74,7 @@
     <p>{t('notes.empty')}</p>
   {/if}
   {#if deleted !== null}
-    {@const note = deleted}
+    {const note = $derived(deleted)}
     <p role="status">
       {t('notes.deleted')}
       <button type="button" class="link" onclick={() => restore(note)}>{t('notes.undo')}</button>
@@ -84,7 +84,7 @@
     <ErrorBlock isBar title={t('notes.unsaved')} />
   {/if}
   {#each draft.unexported as other (other.key)}
-    {@const { key, notes, editedAtMs } = other}
+    {const { key, notes, editedAtMs } = $derived(other)}
     <details>
       <summary>{t('notes.unexported', { count: notes.length, time: formatDateTime(editedAtMs) })}</summary>
       {#each notes as { text }}

@@ -130,7 +130,7 @@
       </li>
     {/if}
     {#each producers as { id, transactionalId, epoch, writes, isKilled, outcome }}
-      {@const glyph = outcome === 'writeRejected' ? 'fenced' : (outcome ?? 'plain')}
+      {const glyph = $derived(outcome === 'writeRejected' ? 'fenced' : (outcome ?? 'plain'))}
       <li
         class={['box', glyph, { killed: isKilled }]}
         data-names={toProcessLabel(id)}
@@ -152,7 +152,7 @@
           <p>{t(writes.isIdempotent ? 'figure.delivery.idempotent' : 'figure.delivery.notIdempotent')}</p>
         {/if}
         {#if outcome}
-          {@const label = t(`figure.delivery.${outcome}`)}
+          {const label = $derived(t(`figure.delivery.${outcome}`))}
           <b class="mark" style:color="var(--{GLYPH_COLOURS[glyph]})">
             <Glyph name={isKilled ? 'dead' : glyph} size={10} />
             {isKilled ? t('figure.delivery.killed', { outcome: label }) : label}

@@ -172,7 +172,7 @@
                 <p class={['title', { inset: hasInsetTitles(scene) }]}>{title[text.language]}</p>
               {/if}
               {#if scene.diagram === 'lanes'}
-                {@const lanes = scene.panels[index]?.view ?? []}
+                {const lanes = $derived(scene.panels[index]?.view ?? [])}
                 {#if lanes.length === 0}
                   <p class="empty">{text.t('figure.noPartitions')}</p>
                 {:else}

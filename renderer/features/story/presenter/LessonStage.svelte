@@ -44,7 +44,7 @@
       <div class="large"><Prediction {lesson} /></div>
     {/if}
     {#if typeof slide === 'object'}
-      {@const lines = readLines(slide, text.language)}
+      {const lines = $derived(readLines(slide, text.language))}
       <div class="large listing" style:--size={lines.length > SHORT_LINES_MAX ? 18 : 22}>
         <CodeLines {lines} />
       </div>

@@ -83,12 +83,13 @@
   {#if showsControls}
     <SandboxSlide />
   {:else if recipes.run}
-    {@const { topics, diagram } = recipes.run.recorded}
+    {const { topics, diagram } = $derived(recipes.run.recorded)}
     <LiveFigure process={recipes.run.process} {topics} {diagram} />
   {:else if rerun.view}
     <!-- The next step's client is already selected, but the picture must show what the headline reports. -->
-    {@const process =
-      labWindow.labStore.findProcess(sandbox.headline.value.moment?.processId ?? '') ?? sandbox.process}
+    {const process = $derived(
+      labWindow.labStore.findProcess(sandbox.headline.value.moment?.processId ?? '') ?? sandbox.process,
+    )}
     <LiveFigure {process} topics={listTopics(process)} />
   {/if}
 {/snippet}

@@ -35,7 +35,7 @@
   <Button isRepeatable disabled={index === 0} onclick={() => onShow(index - 1)}>{t('replay.back')}</Button>
   <div class="track" style:--inset="{locate(0)}px" bind:clientWidth={width}>
     {#each steps as { headline }, step}
-      {@const point = points.find((each) => each.index === step)}
+      {const point = $derived(points.find((each) => each.index === step))}
       {#if point || locate(1) - locate(0) >= DOT_SPACING_MIN_PX}
         <button
           type="button"

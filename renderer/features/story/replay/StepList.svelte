@@ -25,7 +25,7 @@
 
 <ol bind:this={list}>
   {#each steps as { headline }, step (step)}
-    {@const isCurrent = step === index}
+    {const isCurrent = $derived(step === index)}
     <li>
       {#if headings[step]}
         <h3>{headings[step]}</h3>

@@ -48,7 +48,7 @@
   {:else}
     <span class="step">
       {#if next}
-        {@const step = describeStep(next.step, text.language, hasOtherSteps(view.changes))}
+        {const step = $derived(describeStep(next.step, text.language, hasOtherSteps(view.changes)))}
         <b>{t('stepper.step', { step: next.number, count: view.stepCount })}</b>
         <span class="truncate" title={step}>{step}</span>
         {#if rerun.isBusy}

@@ -13,7 +13,7 @@
 </script>
 
 {#if rerun.answerStop}
-  {@const answer = rerun.answerStop}
+  {const answer = $derived(rerun.answerStop)}
   <Dialog isOpen title={t('rerun.stop.title')} onClose={() => answer(false)}>
     <p>{t('rerun.stop.body', { number: rerun.view?.next?.number ?? 0 })}</p>
     {#snippet actions()}

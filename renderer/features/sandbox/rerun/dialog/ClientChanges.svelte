@@ -52,7 +52,7 @@
     <p class="mono">transactional.id={transactionalId}</p>
   {/if}
   {#each changes as change (change.key)}
-    {@const { key, value } = change}
+    {const { key, value } = $derived(change)}
     <p class="mono changed">{value === null ? t('rerunDialog.unset', { key }) : `${key}=${value}`}</p>
     <p>
       {t('rerunDialog.was', { value: toProperties(client.settings)[key] ?? t('producer.unset') })}

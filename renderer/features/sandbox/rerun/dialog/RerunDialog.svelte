@@ -62,9 +62,9 @@
 </script>
 
 {#snippet protocol(form: RerunForm)}
-  {@const { transactionVersion: original, steps } = form.experiment}
-  {@const switchNumber = form.ticked.find(
-    (number) => steps[number - 1]?.call === 'lab.setTransactionVersion',
+  {const { transactionVersion: original, steps } = $derived(form.experiment)}
+  {const switchNumber = $derived(
+    form.ticked.find((number) => steps[number - 1]?.call === 'lab.setTransactionVersion'),
   )}
   <div class="protocol">
     <b>{t('rerunDialog.protocol')}</b>

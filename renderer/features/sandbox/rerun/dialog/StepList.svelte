@@ -25,9 +25,9 @@
     </thead>
     <tbody>
       {#each form.experiment.steps as step, index}
-        {@const number = index + 1}
-        {@const cause = form.leftOut.get(number)}
-        {@const isImplied = cause !== undefined && cause !== number}
+        {const number = $derived(index + 1)}
+        {const cause = $derived(form.leftOut.get(number))}
+        {const isImplied = $derived(cause !== undefined && cause !== number)}
         <tr class={{ out: cause !== undefined, stop: number === firstStop }}>
           <td>
             <label>
@@ -53,7 +53,7 @@
             </label>
           </td>
           <td id="{id}-{number}" class="outcome">
-            {isImplied
+            {isImplied && cause !== undefined
               ? t('rerunDialog.leftOut', { number: cause })
               : describeOutcome(step.outcome, text.language)}
           </td>
