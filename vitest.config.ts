@@ -19,7 +19,7 @@ export default defineConfig({
     isolate: false,
     setupFiles: ['test/support/strict-messages.ts'],
     // Keeps the transformed sources between runs.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     // These limits only end a test that hangs. Speed is measured in test/bench.
     testTimeout: 120_000,
     hookTimeout: 120_000,
@@ -31,7 +31,7 @@ export default defineConfig({
       },
       ...Object.entries(OTHER_PROJECTS).map(([name, files]) => ({
         extends: true as const,
-        test: { name, include: [files], benchmark: { include: [] } },
+        test: { name, include: [files] },
       })),
     ],
   },

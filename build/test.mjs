@@ -49,8 +49,7 @@ function parseOptions() {
 }
 
 async function runStaticChecks() {
-  // The native compiler is ten times faster. svelte-check and dependency-cruiser need the API of the `typescript` package.
-  const tsc = resolveTool('@typescript/native', 'tsc');
+  const tsc = resolveTool('typescript', 'tsc');
   const depcruise = resolveTool('dependency-cruiser', 'depcruise');
   const queue = [
     [

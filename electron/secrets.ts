@@ -7,15 +7,21 @@ const FALLBACK_KEY_TAG = 'v10';
 
 type Keychain = Pick<SafeStorage, 'isAsyncEncryptionAvailable' | 'encryptStringAsync' | 'decryptStringAsync'>;
 
-/** Returns the asynchronous API. Electron 25 has only the synchronous one, which is now deprecated. */
-function getKeychain(): Keychain {
-  return typeof safeStorage.encryptStringAsync === 'function'
-    ? safeStorage
+interface SynchronousKeychain {
+  isEncryptionAvailable(): boolean;
+  encryptString(text: string): Buffer;
+  decryptString(bytes: Buffer): string;
+}
+
+/** Returns the asynchronous API. Electron 25, on which the desktop tests have been run, has only a synchronous one. */
+function getKeychain(keychain: Keychain | SynchronousKeychain = safeStorage): Keychain {
+  return 'encryptStringAsync' in keychain
+    ? keychain
     : {
-        isAsyncEncryptionAvailable: async () => safeStorage.isEncryptionAvailable(),
-        encryptStringAsync: async (text) => safeStorage.encryptString(text),
+        isAsyncEncryptionAvailable: async () => keychain.isEncryptionAvailable(),
+        encryptStringAsync: async (text) => keychain.encryptString(text),
         decryptStringAsync: async (bytes) => ({
-          result: safeStorage.decryptString(bytes),
+          result: keychain.decryptString(bytes),
           shouldReEncrypt: false,
         }),
       };

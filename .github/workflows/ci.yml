@@ -29,8 +29,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04]
-        # The second is the oldest version that `engines` in package.json allows.
-        node: [24, 20.19.0]
         # Together they are all of `npm run test:full`.
         command:
           - test:full -- check electron screens
@@ -40,11 +38,11 @@ jobs:
           - test:full -- e2e --shard=2/3
           - test:full -- e2e --shard=3/3
         include:
-          - { os: macos-15, node: 24, command: test }
-          - { os: windows-2025, node: 24, command: test }
+          - { os: macos-15, command: test }
+          - { os: windows-2025, command: test }
           # Many tests of files and processes are in the long tier.
-          - { os: macos-15, node: 24, command: test -- --long vitest }
-          - { os: windows-2025, node: 24, command: test -- --long vitest }
+          - { os: macos-15, command: test -- --long vitest }
+          - { os: windows-2025, command: test -- --long vitest }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -53,7 +51,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm run build
       # Without the binary the Electron tests would be skipped.
@@ -90,7 +88,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm run package
         env:

@@ -43,23 +43,13 @@ const REMEDIES = [
   [/E4\d\d/, 'The npm registry rejected a request. Check the address that "npm config get registry" prints.'],
 ];
 
-/**
- * Exits with an error message unless `engines` in package.json allows this version of Node. On other versions, npm omits the bundler's
- * native package without an error. Supports ranges of the forms `^major.minor` and `>=major.minor`.
- */
+/** Exits with an error message if this Node is older than `engines` in package.json allows. npm itself only warns. */
 export function requireNode() {
   const { engines } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  const ranges = [...engines.node.matchAll(/(\^|>=)(\d+)\.(\d+)/g)];
-  const allows = ([, operator, majorMin, minorMin]) =>
-    major === Number(majorMin) ? minor >= Number(minorMin) : operator === '>=' && major > Number(majorMin);
-  if (ranges.some(allows)) return;
-  const names = ranges.map(
-    ([, operator, majorMin, minorMin]) =>
-      `${majorMin}.${minorMin} or ${operator === '^' ? `a later ${majorMin}.x` : 'newer'}`,
-  );
+  const majorMin = Number(engines.node.replace('>=', ''));
+  if (Number.parseInt(process.versions.node, 10) >= majorMin) return;
   console.error(
-    `Fencepost needs Node ${names.join(', or Node ')}; this is ${process.versions.node}. Install Node 24, which is recommended, and run the command again.`,
+    `Fencepost needs Node.js ${majorMin} or newer; this is ${process.versions.node}. Install it from nodejs.org, and run the command again.`,
   );
   process.exit(1);
 }

@@ -52,12 +52,7 @@ import { PRODUCE_CHECK, PRODUCE_CHECKS_MAX } from './produce-checks.ts';
 import { SENT_BATCH } from './sent-batch.ts';
 
 export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [key: string]: Json | undefined };
+  null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
 
 type EventRate = 'high' | 'state';
 

@@ -4,7 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import crossSpawn from 'cross-spawn';
+import { spawn as crossSpawn } from 'cross-spawn';
 import which from 'which';
 import { MessageError } from '#core/base/message.ts';
 import type { Network } from '#core/base/network.ts';

@@ -40,7 +40,7 @@ export class FrameSplitter {
    * @throws {FrameError} If a frame size is negative or above the limit.
    */
   push(chunk: Buffer, onFrame: (frame: Buffer) => void): void {
-    for (let position = 0; position < chunk.length || this.#size === 0; ) {
+    for (let position = 0; position < chunk.length || this.#size === 0;) {
       const needed = this.#size < 0 ? SIZE_PREFIX_BYTES : this.#size;
       const part = chunk.subarray(position, position + needed - this.#bufferedBytes);
       position += part.length;

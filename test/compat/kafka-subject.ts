@@ -61,7 +61,7 @@ export class KafkaSubject implements BrokerUnderTest {
   async forceEpoch(transactionalId: string, epoch: number): Promise<void> {
     const client = await this.connect();
     const body = { transactionalId, transactionTimeoutMs: 60_000 };
-    for (let reached = -1; reached < epoch; ) {
+    for (let reached = -1; reached < epoch;) {
       const count = Math.min(PIPELINE_DEPTH, epoch - reached);
       for (let i = 0; i < count; i++) client.send(InitProducerId, 1, body);
       for (let i = 0; i < count; i++) {

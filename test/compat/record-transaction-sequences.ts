@@ -41,11 +41,11 @@ async function startProxy(tap: { current: ExchangeTap }): Promise<Server> {
   const server = createServer((client) => {
     const broker = connect(port, '127.0.0.1');
     const tapped = tap.current.connection();
-    client.on('data', (chunk) => {
+    client.on('data', (chunk: Buffer) => {
       tapped.sent(chunk);
       broker.write(chunk);
     });
-    broker.on('data', (chunk) => {
+    broker.on('data', (chunk: Buffer) => {
       tapped.received(chunk);
       client.write(chunk);
     });

@@ -59,7 +59,7 @@ async function readLogs(lab: LabFixture, position: Position, names: readonly str
   for (const log of all.filter(({ topic }) => topics.includes(topic))) {
     const { topic, partition } = log;
     const batches: BatchView[] = [];
-    for (let fromOffset = log.logStartOffset; fromOffset < log.logEndOffset; ) {
+    for (let fromOffset = log.logStartOffset; fromOffset < log.logEndOffset;) {
       const query = { ...position, topic, partition, fromOffset, direction: 'up', recordsMax: 5000 } as const;
       const { value: page } = await lab.call('logs.batches', query);
       batches.push(...page);

@@ -93,7 +93,6 @@ async function readText(element: Locator): Promise<string> {
   // Two screens that are still loading would compare as equal.
   const busy = element.locator('[aria-busy="true"], [role="progressbar"]:not([aria-valuenow])');
   await expect(element.getByRole('status', { name: 'Loading' }).or(busy)).toHaveCount(0);
-  // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text is compared
   return (await element.innerText()).replace(/\d+:\d\d(:[\d.]+)?|[\d.]+ (ms|s|min)\b/g, '…');
 }
 

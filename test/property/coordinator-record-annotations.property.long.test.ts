@@ -1,7 +1,7 @@
 /**
  * Tests hex view annotations for every version of every record type in `__transaction_state` and `__consumer_offsets`.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
 import { GROUP_RECORDS, TRANSACTION_RECORDS } from '#core/inspect/stored/decode-coordinator-record.ts';
@@ -45,7 +45,7 @@ describe('annotating a coordinator record', () => {
         shapeArbitrary(record.value.shape, version),
       );
       await fc.assert(
-        fc.asyncProperty(values, async ([keyRow, valueRow]) => {
+        fc.property(values, async ([keyRow, valueRow]) => {
           const key = encodeStored(record.key, type, keyRow as never);
           const batch = buildSingleRecordBatch(key, encodeStored(record.value, version, valueRow as never));
           const { fields, error } = await annotateBatch(batch, undefined, topic);
@@ -68,7 +68,7 @@ describe('annotating a coordinator record', () => {
 
   test.each(RECORD_CASES)('%s: labels a null value as a tombstone', async (_, { topic, record }) => {
     await fc.assert(
-      fc.asyncProperty(shapeArbitrary(record.key.shape, record.type), async (row) => {
+      fc.property(shapeArbitrary(record.key.shape, record.type), async (row) => {
         const batch = buildSingleRecordBatch(encodeStored(record.key, record.type, row as never), null);
         const { fields, error } = await annotateBatch(batch, undefined, topic);
         expect(error).toBeNull();

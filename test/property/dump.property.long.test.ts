@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { dump } from '#core/inspect/dump/dump.ts';
 import { DUMP_DEFAULTS, type DumpDecoder, DumpFailure } from '#core/inspect/dump/dump-context.ts';
@@ -82,7 +82,7 @@ test.each(LOGS)(
       return lines.slice(0, end).join('');
     };
     await fc.assert(
-      fc.asyncProperty(arbitraryCorruption(original.length), async (corruption) => {
+      fc.property(arbitraryCorruption(original.length), async (corruption) => {
         fs.writeFileSync(`${directory}/${name}`, corrupt(original, corruption));
         expect((await dumpFile(name, decoder)).startsWith(textBefore(corruption.at))).toBe(true);
       }),
@@ -105,7 +105,7 @@ describe('dumping index and producer snapshot files', () => {
         .find((file) => file.endsWith(`.${suffix}`) && fs.statSync(`${source}/${file}`).size > 0);
       const original = fs.readFileSync(`${source}/${found}`);
       await fc.assert(
-        fc.asyncProperty(arbitraryCorruption(original.length), async (corruption) => {
+        fc.property(arbitraryCorruption(original.length), async (corruption) => {
           fs.writeFileSync(`${directory}/${stem}.${suffix}`, corrupt(original, corruption));
           expect(await dumpFile(`${stem}.${suffix}`)).toContain('Dumping ');
         }),

@@ -2,7 +2,7 @@
  * Compares a group coordinator that restarts after every request with one that never restarts. Responses and state must
  * match (INV-10), no partition may have two owners, and every subscribed partition must eventually be assigned.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ConsumerHeartbeatRequest } from '#core/coordinator/group/consumer/consumer-requests.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
@@ -315,7 +315,7 @@ const isClassic = ({ do: what }: Command): boolean => what.startsWith('classic')
 
 test('a group coordinator returns the same responses and state with or without restarts', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60 }), async (plan) => {
+    fc.property(fc.array(step, { maxLength: 60 }), async (plan) => {
       const steady = new GroupDriver(await GroupHarness.start(CONFIG));
       const restarting = new GroupDriver(await GroupHarness.start(CONFIG));
       for (const { command: next, failsAppend } of plan) {

@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
@@ -33,7 +33,7 @@ function countRecordsBefore(position: number): number {
 
 test('returns the records of all complete batches in a truncated log and reports a partial batch', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: original.length }), async (size) => {
+    fc.property(fc.integer({ min: 0, max: original.length }), async (size) => {
       const report = await inspectBytes(original.subarray(0, size));
       expect(report.records).toHaveLength(countRecordsBefore(size));
       const isAtBorder =
@@ -46,7 +46,7 @@ test('returns the records of all complete batches in a truncated log and reports
 
 test('locates a flipped bit in its batch and returns the preceding records unchanged', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: original.length * 8 - 1 }), async (bit) => {
+    fc.property(fc.integer({ min: 0, max: original.length * 8 - 1 }), async (bit) => {
       const bytes = Buffer.from(original);
       const at = bit >> 3;
       bytes[at] = (bytes[at] as number) ^ (1 << (bit & 7));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compressSync, uncompressSync } from 'lz4-napi';
 import { expect, test } from 'vitest';
 import { decodeLz4Block } from '#core/protocol/compression/lz4-block.ts';
@@ -50,8 +50,8 @@ function decodeWithLibrary(block: Buffer): Buffer | undefined {
   }
 }
 
-test('decodes the blocks of lz4-napi, up to the size limit', () => {
-  fc.assert(
+test('decodes the blocks of lz4-napi, up to the size limit', async () => {
+  await fc.assert(
     fc.property(input, (bytes) => {
       const block = compressSync(bytes).subarray(PREFIX_BYTES);
       expect(decodeLz4Block(block, bytes.length)?.equals(bytes)).toBe(true);
@@ -60,9 +60,9 @@ test('decodes the blocks of lz4-napi, up to the size limit', () => {
   );
 });
 
-test('agrees with lz4-napi on corrupt and truncated blocks', () => {
+test('agrees with lz4-napi on corrupt and truncated blocks', async () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(255), fc.constantFrom(0, 255))));
-  fc.assert(
+  await fc.assert(
     fc.property(input, changes, fc.nat(12), (bytes, replacements, truncatedBytes) => {
       const block = compressSync(bytes).subarray(PREFIX_BYTES, -truncatedBytes || undefined);
       for (const [position, byte] of replacements) block[position % block.length] = byte;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { APIS } from '#core/protocol/api-registry.ts';
 import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
@@ -66,9 +66,9 @@ function encode(codec: Codec, value: unknown): Buffer {
 }
 
 describe('message codecs', () => {
-  test(`round-trip all ${MESSAGES.length} (message, version) pairs`, () => {
+  test(`round-trip all ${MESSAGES.length} (message, version) pairs`, async () => {
     for (const { name, shape, version, codec } of MESSAGES) {
-      fc.assert(
+      await fc.assert(
         fc.property(shapeArbitrary(shape, version), (value) => {
           const bytes = encode(codec, value);
           const reader = new ByteReader(bytes);
@@ -85,10 +85,10 @@ describe('message codecs', () => {
     }
   });
 
-  test('round-trip stored messages with their version prefix', () => {
+  test('round-trip stored messages with their version prefix', async () => {
     for (const definition of STORED) {
       for (const version of listVersions(definition.versions)) {
-        fc.assert(
+        await fc.assert(
           fc.property(shapeArbitrary(definition.shape, version), (value) => {
             const bytes = encodeStored(definition, version, value);
             expect(bytes.readInt16BE(0)).toBe(version);
@@ -101,8 +101,8 @@ describe('message codecs', () => {
     }
   });
 
-  test('return a value or throw DecodeError for random bytes', () => {
-    fc.assert(
+  test('return a value or throw DecodeError for random bytes', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...MESSAGES), fc.uint8Array({ maxLength: 200 }), ({ codec }, bytes) => {
         tryDecode(codec, Buffer.from(bytes));
       }),
@@ -110,11 +110,11 @@ describe('message codecs', () => {
     );
   });
 
-  test('return a value or throw DecodeError for corrupt or truncated messages', () => {
+  test('return a value or throw DecodeError for corrupt or truncated messages', async () => {
     const message = fc
       .constantFrom(...MESSAGES)
       .chain((found) => shapeArbitrary(found.shape, found.version).map((value) => ({ ...found, value })));
-    fc.assert(
+    await fc.assert(
       fc.property(message, fc.nat(), fc.nat(255), fc.nat(), ({ codec, value }, at, byte, cut) => {
         const bytes = encode(codec, value);
         if (bytes.length === 0) return;

@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
@@ -75,7 +75,7 @@ function sumOffsets({ counts, holes }: PartitionSummaryView): {
 
 test('counts every offset once and lists every gap when arbitrary batches are removed (INV-17)', async () => {
   await fc.assert(
-    fc.asyncProperty(batchSpecs, async (specs) => {
+    fc.property(batchSpecs, async (specs) => {
       const summary = await summarizeLog(buildLog(specs));
       expect(sumOffsets(summary).all).toBe(summary.logEndOffset);
       expect(summary.corruptions.filter(({ kind }) => kind !== 'side-file')).toEqual([]);
@@ -90,7 +90,7 @@ test('counts every offset once and lists every gap when arbitrary batches are re
 
 test('counts every offset of a corrupt log once, up to the last valid offset (INV-17)', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       batchSpecs,
       fc.array(fc.record({ at: fc.nat(), xor: fc.integer({ min: 1, max: 255 }) }), {
         minLength: 1,
@@ -109,7 +109,7 @@ test('counts every offset of a corrupt log once, up to the last valid offset (IN
 
 test('annotates a corrupt or truncated batch without throwing or overlapping fields', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom('orders', '__transaction_state', '__consumer_offsets'),
       fc.integer({ min: 0, max: 4 }),
       fc.array(fc.record({ at: fc.nat(), xor: fc.integer({ min: 0, max: 255 }) }), { maxLength: 6 }),

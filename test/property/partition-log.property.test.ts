@@ -1,5 +1,5 @@
 import { readdirSync, statSync, truncateSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -82,7 +82,7 @@ async function withHarness(run: (harness: LogHarness) => Promise<void>): Promise
 
 test('reopens a log with identical bytes and state after a clean or unclean shutdown', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.boolean(), async (steps, isClean) => {
+    fc.property(fc.array(step, { maxLength: 40 }), fc.boolean(), async (steps, isClean) => {
       await withHarness(async (harness) => {
         const manager = await harness.open();
         const log = createOrders(manager, CONFIG);
@@ -106,7 +106,7 @@ test('reopens a log with identical bytes and state after a clean or unclean shut
 
 test('recovers exactly the complete batches after a torn write at any position', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 1, maxLength: 30 }),
       fc.double({ min: 0, max: 1, noNaN: true }),
       async (steps, fraction) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { preview, previewEnds } from '#core/base/preview.ts';
 import { formatContent } from '#core/format/record-content.ts';
@@ -61,8 +61,8 @@ test('draws no two combinations of confusable pieces alike', () => {
   expect(drawn.size).toBe(new Set(contents.map((content) => content.toString('hex'))).size + 1);
 });
 
-test('writes no two different short contents alike, even if one is the notation of the other', () => {
-  fc.assert(
+test('writes no two different short contents alike, even if one is the notation of the other', async () => {
+  await fc.assert(
     fc.property(shortContent, shortContent, (a, b) => {
       for (const other of [b, Buffer.from(write(a))]) expect(write(a) === write(other)).toBe(a.equals(other));
     }),
@@ -70,15 +70,15 @@ test('writes no two different short contents alike, even if one is the notation 
   );
 });
 
-test('writes a short content alike from an event and from the log', () => {
-  fc.assert(
+test('writes a short content alike from an event and from the log', async () => {
+  await fc.assert(
     fc.property(shortContent, (bytes) => formatContent(preview(bytes)) === write(bytes)),
     { numRuns: 2000 },
   );
 });
 
-test('keeps the end of a long content, also in a narrow column', () => {
-  fc.assert(
+test('keeps the end of a long content, also in a narrow column', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom('a', '한', '🙂', '\0', '0x', '{\n'),
       fc.integer({ min: 9, max: 300 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readRecordViews } from '#core/inspect/record-views.ts';
 import type { RecordSlice } from '#core/inspect/views/log-views.ts';
@@ -52,7 +52,7 @@ async function readPage(
 describe('paging through a large batch', () => {
   test('returns every record exactly once when paging in both directions from any offset', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         steps,
         fc.double({ min: 0, max: 1, noNaN: true }),
         fc.integer({ min: 20, max: 700 }),

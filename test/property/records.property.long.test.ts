@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CODEC, CODECS, compressAsync, decompressAsync } from '#core/protocol/compression/compression.ts';
@@ -67,7 +67,7 @@ async function tryDecode(read: () => Promise<unknown>): Promise<string> {
 describe('record batches', () => {
   test('round-trip every record with every codec', async () => {
     await fc.assert(
-      fc.asyncProperty(batchInit, async (init) => {
+      fc.property(batchInit, async (init) => {
         const batch = new RecordBatch(await buildBatchAsync(init));
         expect(batch.isCrcValid).toBe(true);
         expect(batch.nextOffset).toBe(init.baseOffset + init.records.length);
@@ -88,7 +88,7 @@ describe('record batches', () => {
 
   test('decode or throw DecodeError when corrupt', async () => {
     await fc.assert(
-      fc.asyncProperty(batchInit, corruption, async (init, [changes, keep]) => {
+      fc.property(batchInit, corruption, async (init, [changes, keep]) => {
         const run = corrupt(await buildBatchAsync(init), changes, keep);
         await tryDecode(async () => {
           for (const batch of iterateBatches(run)) {
@@ -106,7 +106,7 @@ describe('record batches', () => {
   test('decode or throw DecodeError when the payload is random', async () => {
     const header = Buffer.from(COMMIT_MARKER, 'hex').subarray(0, 61);
     await fc.assert(
-      fc.asyncProperty(bytes, fc.nat(40), codec, async (body, count, number) => {
+      fc.property(bytes, fc.nat(40), codec, async (body, count, number) => {
         const run = Buffer.concat([header, body]);
         run.writeInt32BE(run.length - 12, 8);
         run.writeInt16BE(number, 21);
@@ -127,7 +127,7 @@ describe('legacy messages', () => {
   const segments = loadKafkaSegments('old-formats');
   test('decode or throw DecodeError when corrupt', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...segments), corruption, async (segment, [changes, keep]) => {
+      fc.property(fc.constantFrom(...segments), corruption, async (segment, [changes, keep]) => {
         const run = corrupt(segment.bytes, changes, keep);
         await tryDecode(async () => {
           for (const batch of iterateBatches(run)) {
@@ -143,7 +143,7 @@ describe('legacy messages', () => {
 describe('compression codecs', () => {
   test('never decompress corrupt input beyond the size limit', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         compressionCodec,
         repetitive,
         corruption,
@@ -163,7 +163,7 @@ describe('compression codecs', () => {
 
   test('decompress random bytes or throw DecodeError', async () => {
     await fc.assert(
-      fc.asyncProperty(compressionCodec, bytes, async (number, input) => {
+      fc.property(compressionCodec, bytes, async (number, input) => {
         await tryDecode(() => decompressAsync(number, input, 1_000_000));
       }),
       { numRuns: 1000 },

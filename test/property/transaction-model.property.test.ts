@@ -3,7 +3,7 @@
  * requests, failed appends, timeouts and crashes. After every command, replaying the log must reproduce the in-memory
  * state (INV-10).
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CoordinatorTimer } from '#core/coordinator/runtime/coordinator-timer.ts';
 import { TransactionShard } from '#core/coordinator/transaction/transaction-shard.ts';
@@ -355,7 +355,7 @@ const commands = [
 describe.each([1, 2] as const)('transaction coordinator with transaction.version %i', (version) => {
   test('matches the model in its responses and persisted state', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.commands(commands, { maxCommands: 60 }), async (plan) => {
+      fc.property(fc.commands(commands, { maxCommands: 60 }), async (plan) => {
         const settings = { 'transaction.abort.timed.out.transaction.cleanup.interval.ms': '1000' };
         const harness = new TransactionHarness(version, settings);
         harness.markerDelayMs = MARKER_DELAY_MS;
@@ -374,7 +374,7 @@ describe.each([1, 2] as const)('transaction coordinator with transaction.version
 
 test('never allocates a producer ID twice across crashes and block boundaries (INV-05)', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(600), { minLength: 1, maxLength: 6 }), async (runs) => {
+    fc.property(fc.array(fc.nat(600), { minLength: 1, maxLength: 6 }), async (runs) => {
       const harness = await new TransactionHarness(2).start();
       const seen = new Set<number>();
       let count = 0;

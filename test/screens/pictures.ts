@@ -49,7 +49,7 @@ export async function saveRecording(page: Page, name: string, buttons: readonly 
 
   for (const button of buttons) {
     await expect(button).toBeEnabled();
-    for (const end = performance.now() + ANIMATION_MS; performance.now() < end; )
+    for (const end = performance.now() + ANIMATION_MS; performance.now() < end;)
       await Promise.all([addFrame(FRAME_MS), page.waitForTimeout(FRAME_MS)]);
     const isLast = button === buttons.at(-1);
     await addFrame(isLast ? 3 * READING_MS : READING_MS);

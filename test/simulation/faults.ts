@@ -144,7 +144,7 @@ export async function injectFaults(context: FaultContext, onFault: (name: string
         machine === target || (cluster.isInSync(machine.nodeId) && !isUnclean(brokerFaultNames.get(machine))),
     );
 
-  for (const endMs = clock.monotonicMs() + FAULT_PHASE_MS; clock.monotonicMs() < endMs; ) {
+  for (const endMs = clock.monotonicMs() + FAULT_PHASE_MS; clock.monotonicMs() < endMs;) {
     await sleep(clock, random.between(0, INTERVAL_MS_MAX));
     const activeNodeId = await awaitAppend(context);
     if (brokerFaults.length > 0 && random.chance(0.7)) {

@@ -34,5 +34,6 @@ test.each(['check', 'vitest', 'e2e', 'electron', 'screens'])(
 );
 
 test('the workflow tests the oldest supported version of Node', () => {
-  expect(matrix.node).toContain(`${/[\d.]+/.exec(packageJson.engines.node)?.[0]}.0`);
+  const versions = [...workflow.matchAll(/node-version: (.+)/g)].map(([, version]) => `>=${version}`);
+  expect(new Set(versions)).toEqual(new Set([packageJson.engines.node]));
 });

@@ -111,7 +111,7 @@ export class ControllerChannel implements ClusterStore {
     if (this.#isDelivering) return;
     this.#isDelivering = true;
     try {
-      for (let image: MetadataImage | undefined; image !== this.#image; ) {
+      for (let image: MetadataImage | undefined; image !== this.#image;) {
         image = this.#image;
         this.#onImage(image);
       }

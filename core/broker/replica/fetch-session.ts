@@ -42,9 +42,7 @@ export interface FetchSessionRequest {
 }
 
 export type FetchSessionError =
-  | 'FETCH_SESSION_ID_NOT_FOUND'
-  | 'INVALID_FETCH_SESSION_EPOCH'
-  | 'FETCH_SESSION_TOPIC_ID_ERROR';
+  'FETCH_SESSION_ID_NOT_FOUND' | 'INVALID_FETCH_SESSION_EPOCH' | 'FETCH_SESSION_TOPIC_ID_ERROR';
 
 /** The partitions to include in a Fetch response, and the session ID (0 for none). */
 export interface FetchSessionResponse {

@@ -106,7 +106,7 @@ export class AdminDriver {
   async requestAny<A>(request: ClientRequest<A>): Promise<ResponseData<A>> {
     const { client, metadata } = this.#core;
     let untried = [...this.#brokers, ...this.#getKnownBrokers(), ...metadata.nodes];
-    for (let attemptsLeft = metadata.nodes.length + FAILOVER_NODES; ; ) {
+    for (let attemptsLeft = metadata.nodes.length + FAILOVER_NODES; ;) {
       const node = this.#preferred ?? client.leastLoadedNode(untried) ?? (untried[0] as Node);
       const result = await settle(this.request(node, request));
       const hasFailed = result instanceof KafkaError && result.retriable;

@@ -146,7 +146,7 @@ class IndexedSegment {
     let found: { readonly batch: FileBatch; readonly lastOffset: bigint } | undefined;
     const visited: number[] = [];
     let page = -1;
-    for (let position = start; found === undefined || !this.#verifiedPositions.has(position); ) {
+    for (let position = start; found === undefined || !this.#verifiedPositions.has(position);) {
       const batch = FileBatch.at(this.#cursor, position);
       if (batch === undefined) break;
       if (Math.floor(position / PAGE_SIZE) !== page) visited.push(position);

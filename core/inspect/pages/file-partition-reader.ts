@@ -87,7 +87,7 @@ async function loadBatch(
   if (magic < 2) return scanner.message();
   if (size <= SINGLE_READ_MAX) return scanner.batch();
   const bytes = Buffer.allocUnsafe(size);
-  for (let at = 0; at < size; ) {
+  for (let at = 0; at < size;) {
     const read = file.read(position + at, bytes, at, Math.min(CHUNK_SIZE, size - at));
     if (read === 0) throw new DecodeError(decodeMessage('lab.decode.batchCut', { size }), at);
     at += read;

@@ -65,7 +65,7 @@ export function listSkippedEntries(
 ): readonly string[] {
   const parents = new Set<string>();
   for (const directory of directories)
-    for (let parent = directory; toRelativePath(path, parent) !== ''; ) {
+    for (let parent = directory; toRelativePath(path, parent) !== '';) {
       parent = dirName(parent);
       parents.add(parent);
     }

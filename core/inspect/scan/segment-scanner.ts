@@ -335,7 +335,7 @@ export class SegmentScanner {
     const budget = this.#budget;
     const last = this.#end - SIZE_UP_TO_MAGIC + 1;
     const to = Math.min(last, from + CHUNK_SIZE / 2);
-    for (let position = from; position < to; ) {
+    for (let position = from; position < to;) {
       const start = this.#cursor.ensureBuffered(position, SIZE_UP_TO_MAGIC);
       if (start < 0) return this.#giveUp();
       const positionCount = Math.min(to - position, this.#cursor.availableAt(position) - MAGIC);

@@ -87,13 +87,7 @@ export type SegmentView = {
 };
 
 export type FileKind =
-  | 'log'
-  | 'index'
-  | 'timeindex'
-  | 'txnindex'
-  | 'snapshot'
-  | 'leader-epoch-checkpoint'
-  | 'partition-metadata';
+  'log' | 'index' | 'timeindex' | 'txnindex' | 'snapshot' | 'leader-epoch-checkpoint' | 'partition-metadata';
 
 /** The placement of a partition in a cluster. */
 export type ReplicationView = {

@@ -21,13 +21,7 @@ export type SegmentRecords = {
  * - `limited`: the search reached its read limit.
  */
 export type Completeness =
-  | 'complete'
-  | 'deleted'
-  | 'compacted'
-  | 'missing'
-  | 'unknown'
-  | 'cleaned'
-  | 'limited';
+  'complete' | 'deleted' | 'compacted' | 'missing' | 'unknown' | 'cleaned' | 'limited';
 
 /** A `.txnindex` entry and its location. */
 export type TransactionIndexEntryView = {

@@ -31,8 +31,7 @@ export type Probe<T> = () => T | undefined | false | Promise<T | undefined | fal
 
 /** The way in which a run ended. */
 export type RunResult =
-  | { readonly state: 'done' | 'cancelled' }
-  | { readonly state: 'failed'; readonly error: unknown };
+  { readonly state: 'done' | 'cancelled' } | { readonly state: 'failed'; readonly error: unknown };
 
 /**
  * One run in a lab. Stopping it kills its processes and removes its faults, but leaves its data. A stopped run throws

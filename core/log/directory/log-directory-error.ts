@@ -3,12 +3,7 @@ import { directoryMessage } from './directory-messages.ts';
 
 /** The reason why a data directory cannot be opened. */
 export type LogDirectoryProblem =
-  | 'notALogDirectory'
-  | 'locked'
-  | 'unreadable'
-  | 'brokerCount'
-  | 'profile'
-  | 'unsafe';
+  'notALogDirectory' | 'locked' | 'unreadable' | 'brokerCount' | 'profile' | 'unsafe';
 
 /** Thrown when a data directory cannot be opened. */
 export class LogDirectoryError extends MessageError {

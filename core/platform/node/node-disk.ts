@@ -74,7 +74,7 @@ class NodeDiskFile implements DiskFile {
   }
 
   async writeAsync(position: number, bytes: Uint8Array): Promise<void> {
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       done += (await writeAsync(this.#fd, bytes, done, bytes.length - done, position + done)).bytesWritten;
     }
   }

@@ -64,7 +64,7 @@ export function nextBatchSize(bytes: Buffer, position: number, end: number): num
  * @throws {DecodeError} If a length or magic byte is invalid.
  */
 export function* iterateBatches(bytes: Buffer, start = 0, end = bytes.length): Generator<RecordBatch, void> {
-  for (let position = start; ; ) {
+  for (let position = start; ;) {
     const size = nextBatchSize(bytes, position, end);
     if (size === 0) return;
     yield new RecordBatch(bytes, position);

@@ -197,7 +197,7 @@ function parseMessageSet(bytes: Buffer): LegacyMessage[] {
  * @throws {DecodeError} If a size is invalid.
  */
 export function* splitMessageSet(bytes: Buffer): Generator<{ start: number; end: number }, void> {
-  for (let start = 0; bytes.length - start >= BATCH_LOG_OVERHEAD; ) {
+  for (let start = 0; bytes.length - start >= BATCH_LOG_OVERHEAD;) {
     const size = bytes.readInt32BE(start + SIZE_OFFSET);
     if (size < SIZE_MIN[0])
       throw new DecodeError(decodeMessage('lab.decode.messageClaims', { size }), start + SIZE_OFFSET);

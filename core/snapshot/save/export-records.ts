@@ -251,7 +251,7 @@ function* quoteInPieces(
   quote: (piece: string, isFirst: boolean) => string,
 ): Generator<string, void> {
   yield '"';
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     // Keep a surrogate pair in one piece.
     const end = start + CHUNK_SIZE + Number((text.codePointAt(start + CHUNK_SIZE - 1) ?? 0) > 0xffff);
     yield quote(text.slice(start, end), start === 0).slice(1, -1);

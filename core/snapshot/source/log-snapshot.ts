@@ -132,7 +132,7 @@ export function* readPrefix(disk: Disk, path: string, sizeBytes: number): Genera
   const file = openSourceFile(disk, path);
   try {
     const chunk = Buffer.allocUnsafe(Math.min(CHUNK_SIZE, sizeBytes));
-    for (let done = 0; done < sizeBytes; ) {
+    for (let done = 0; done < sizeBytes;) {
       const bytesRead = file.read(done, chunk, 0, Math.min(chunk.length, sizeBytes - done));
       if (bytesRead === 0) {
         throw new SnapshotChangedError(snapshotMessage('snapshot.sourceTruncated', { path }));

@@ -276,7 +276,7 @@ export class Trial {
     const waitMs = ASSIGNMENT_WAIT_MS[partitionCount === undefined ? 'unknown' : 'expected'];
     if (total === 0) return;
     await this.waitUntil(() => positions.size > 0 || hasEnded() || hasTimedOut());
-    for (let size = 0; size < positions.size && positions.size < (partitionCount ?? total); ) {
+    for (let size = 0; size < positions.size && positions.size < (partitionCount ?? total);) {
       size = positions.size;
       await this.waitUntil(() => positions.size > size, waitMs);
     }

@@ -5,13 +5,7 @@ import type { ProcessState } from '#core/lab-api/views/lab-views.ts';
 
 /** Outcome of a check. `holds` is shown as "confirmed" and `depends` as "varies by Kafka version". */
 export type CheckOutcome =
-  | 'holds'
-  | 'depends'
-  | 'contradicted'
-  | 'fails'
-  | 'inconclusive'
-  | 'observed'
-  | 'notRun';
+  'holds' | 'depends' | 'contradicted' | 'fails' | 'inconclusive' | 'observed' | 'notRun';
 
 /** A status that has a glyph: a record's transaction status, a process state, a check outcome, or waiting. */
 export type GlyphName = RecordStatus | ProcessState | CheckOutcome | 'waiting';

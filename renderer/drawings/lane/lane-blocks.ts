@@ -132,7 +132,7 @@ export function layoutBlocks(context: LaneContext): { blocks: LaneBlock[]; gaps:
   const blocks: LaneBlock[] = [];
   const gaps: Mark[] = [];
   const { columns } = context.columns;
-  for (let index = 0; index < columns.length; ) {
+  for (let index = 0; index < columns.length;) {
     const start = columns[index];
     if (start === undefined) break;
     let end = index;

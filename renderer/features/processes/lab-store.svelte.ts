@@ -11,10 +11,7 @@ import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 /** A process command that takes no arguments. */
 export type ProcessAction =
-  | Exclude<ProcessView['availableCommands'][number], 'send'>
-  | 'dismiss'
-  | 'flush'
-  | 'killInTransaction';
+  Exclude<ProcessView['availableCommands'][number], 'send'> | 'dismiss' | 'flush' | 'killInTransaction';
 
 /** Records loaded per lane, which is more than any window can show at once. */
 const LANE_RECORDS = 200;

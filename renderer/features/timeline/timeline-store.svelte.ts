@@ -85,7 +85,7 @@ export class TimelineStore {
     const cache = this.#cache;
     const earlier = cache.loaded ?? NOTHING;
     let { seq, items } = earlier;
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const page = await this.#session.call('timeline.read', { source, sinceSeq: seq });
       if (page.value.length > 0) items = evictItems(items.concat(page.value), ITEMS_MAX);
       hasMore = page.value.length >= PAGE_SIZE;

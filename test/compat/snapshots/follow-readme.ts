@@ -45,7 +45,7 @@ function startShell(cwd: string) {
     /** Returns the output once the commands have ended, or a Fencepost broker is ready. */
     async run(commands: string): Promise<string> {
       shell.stdin.write(`${commands}echo ${BLOCK_END}\n`);
-      for (let output = ''; ; ) {
+      for (let output = ''; ;) {
         const { done, value } = await lines.next();
         assert(!done, `A command failed:\n${commands}\n${output.slice(-2000)}`);
         if (value === BLOCK_END || value.startsWith('ready 127.0.0.1:')) return output;

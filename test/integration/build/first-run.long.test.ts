@@ -93,11 +93,6 @@ it('unpacks Electron again, into an empty folder, after an interruption', () => 
   expect(fs.readdirSync(path.join(project, 'node_modules/electron'))).toEqual(['package.json']);
 });
 
-it.each(['vite', 'rolldown'])('supports the same versions of Node as %s', (name) => {
-  const readRange = (file: string): string => JSON.parse(read(file)).engines.node.replace(/\.0(?= |$)/g, '');
-  expect(readRange('package.json')).toBe(readRange(`node_modules/${name}/package.json`));
-});
-
 /** Returns the output of `npm run build`, which `npm start` also runs, on a Node that reports `version`. */
 function buildOnNode(version: string): string {
   write('node_modules/vite/index.js', 'process.exit(0);');
@@ -105,11 +100,11 @@ function buildOnNode(version: string): string {
   return run('lib/install', `${report}; await import('./build/build.mjs')`);
 }
 
-it.each(['18.20.8', '20.18.3', '21.7.3', '22.0.0', '22.11.0'])('installs nothing on Node %s', (version) => {
-  expect(buildOnNode(version)).toMatch(/^Fencepost needs Node .*20\.19.+22\.12.+ Install Node 24.+\n$/);
+it.each(['18.20.8', '24.11.0', '25.9.0'])('installs nothing on Node %s', (version) => {
+  expect(buildOnNode(version)).toMatch(/^Fencepost needs Node\.js 26 or newer.+ Install .+\n$/);
 });
 
-it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '26.1.0'])('installs on Node %s', (version) => {
+it.each(['26.0.0', '27.1.0'])('installs on Node %s', (version) => {
   expect(buildOnNode(version)).toContain('Installing');
 });
 
@@ -215,10 +210,14 @@ it.each([
     const resolve = Module._resolveFilename;
     Module._resolveFilename = (name, ...rest) => resolve(name.startsWith('${prefix}') ? 'absent' : name, ...rest);`,
   );
-  const { status, stderr } = spawnSync(process.execPath, ['-r', './hide.cjs', `build/${script}.mjs`], {
-    cwd: project,
-    encoding: 'utf8',
-  });
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    ['-r', path.join(project, 'hide.cjs'), `build/${script}.mjs`],
+    {
+      cwd: project,
+      encoding: 'utf8',
+    },
+  );
   expect(stderr).toMatch(/^Fencepost cannot be built.+ delete the node_modules folder.+\n$/);
   expect(status).toBe(1);
 });

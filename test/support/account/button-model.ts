@@ -5,16 +5,7 @@
 
 /** A button on a client's card. `loseAck` is "Lose next ACK" and then Send; `second` and `skip` concern the client's ID. */
 export type Button =
-  | 'send'
-  | 'loseAck'
-  | 'commit'
-  | 'abort'
-  | 'pause'
-  | 'resume'
-  | 'kill'
-  | 'restart'
-  | 'second'
-  | 'skip';
+  'send' | 'loseAck' | 'commit' | 'abort' | 'pause' | 'resume' | 'kill' | 'restart' | 'second' | 'skip';
 export type Action = `${string} ${Button}` | 'broker crash' | 'broker start';
 
 /** A headline, and what its picture shows of the producers' coordinator and partition. */

@@ -236,7 +236,7 @@ export class ReplayHarness implements Network, BrokerUnderTest {
    */
   async pollUntilIdle(consumer: KafkaConsumer, quietMs = 2000): Promise<string[]> {
     const received: ConsumerRecord[] = [];
-    for (let startMs = this.clock.monotonicMs(); ; ) {
+    for (let startMs = this.clock.monotonicMs(); ;) {
       const records = await this.settle(consumer.poll(quietMs));
       if (records.length > 0) startMs = this.clock.monotonicMs();
       received.push(...records);

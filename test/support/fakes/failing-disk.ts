@@ -2,16 +2,7 @@ import type { AccessOptions, Disk, DiskEntry, DiskFile, LinkOptions } from '#cor
 
 /** A disk operation that can be made to fail. */
 export type DiskOperation =
-  | 'open'
-  | 'list'
-  | 'stat'
-  | 'read'
-  | 'write'
-  | 'truncate'
-  | 'replace'
-  | 'rename'
-  | 'remove'
-  | 'sync';
+  'open' | 'list' | 'stat' | 'read' | 'write' | 'truncate' | 'replace' | 'rename' | 'remove' | 'sync';
 
 /** A `Disk` wrapper that injects I/O errors. */
 export class FailingDisk implements Disk {

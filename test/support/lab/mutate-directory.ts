@@ -156,7 +156,7 @@ class Mutator {
 
   #mutateLog(bytes: Buffer): Buffer {
     const batches: Buffer[] = [];
-    for (let at = 0; at + BATCH_LOG_OVERHEAD < bytes.length; ) {
+    for (let at = 0; at + BATCH_LOG_OVERHEAD < bytes.length;) {
       const end = at + BATCH_LOG_OVERHEAD + Math.max(0, bytes.readInt32BE(at + layout.LENGTH));
       batches.push(bytes.subarray(at, end));
       at = end;

@@ -1,5 +1,5 @@
 /** fast-check generators for any wire schema, and the values expected after decoding. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { getDefaultValue } from '#core/protocol/schema/compile.ts';
 import type { Field, FieldOptions, Shape } from '#core/protocol/schema/field.ts';
 

@@ -94,7 +94,7 @@ export class WireConsumer {
   /** Fetches repeatedly, each time from the offset after the last batch, until a response is empty. */
   async fetchAll(offset = 0): Promise<WireFetchResult[]> {
     const all: WireFetchResult[] = [];
-    for (let next = offset; ; ) {
+    for (let next = offset; ;) {
       const fetched = await this.fetch(next);
       const last = fetched.batches.at(-1);
       if (last === undefined) return all;

@@ -20,7 +20,7 @@ function readBatches(folder: string) {
     .filter((name) => name.endsWith('.log'))
     .sort()) {
     const file = fs.readFileSync(`${folder}/${segment}`);
-    for (let position = 0; position < file.length; ) {
+    for (let position = 0; position < file.length;) {
       const bytes = file.subarray(position, position + 12 + file.readInt32BE(position + 8));
       const isControl = (bytes.readInt16BE(21) & CONTROL_FLAG) !== 0;
       position += bytes.length;

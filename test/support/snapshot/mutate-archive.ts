@@ -112,7 +112,7 @@ function mutateBytes(random: Random, bytes: Buffer): void {
 /** Changes the Kafka frames inside the packets of the capture. */
 export function mutateFrames(random: Random, entries: Entries): void {
   const bytes = Buffer.from(entries.get('frames.pcap') ?? []);
-  for (let at = PCAP.fileHeader; at + PCAP.recordHeader <= bytes.length; ) {
+  for (let at = PCAP.fileHeader; at + PCAP.recordHeader <= bytes.length;) {
     const start = at + PCAP.recordHeader;
     at = start + bytes.readUInt32LE(at + PCAP.length);
     if (random.nextInt(3) === 0) mutateBytes(random, bytes.subarray(start + PCAP.packetHeaders, at));
@@ -123,7 +123,7 @@ export function mutateFrames(random: Random, entries: Entries): void {
 /** Returns copies of a segment's batches after `edit`, with recomputed CRCs. */
 export function editBatches(segment: Buffer, edit: (batch: Buffer) => void): Buffer[] {
   const batches: Buffer[] = [];
-  for (let at = 0; at < segment.length; ) {
+  for (let at = 0; at < segment.length;) {
     const batch = Buffer.from(
       segment.subarray(at, at + BATCH.body + segment.readUInt32BE(at + BATCH.length)),
     );

@@ -70,7 +70,7 @@ async function* scanBatches(
   task: YieldingTask,
 ): AsyncGenerator<ScannedBatch> {
   const head = new MutableBatchHeader();
-  for (let offset = fromOffset; ; ) {
+  for (let offset = fromOffset; ;) {
     const log = getLog();
     const chunk = readChunk(log, Math.max(offset, log.firstSegmentOffset));
     if (chunk === undefined) return;

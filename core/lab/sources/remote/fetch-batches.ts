@@ -53,7 +53,7 @@ export async function* fetchBatches(
   task: YieldingTask,
 ): AsyncGenerator<FetchedBatches, void> {
   let { fromOffset: offset, toOffset } = range;
-  for (let maxBytes = FETCH_BYTES.min; offset < (toOffset ?? Infinity); ) {
+  for (let maxBytes = FETCH_BYTES.min; offset < (toOffset ?? Infinity);) {
     const fetched = await awaitCancellable(
       task,
       fetchNext(driver, partition, { offset, toOffset, maxBytes }),
@@ -121,7 +121,7 @@ async function fetchRetained(
   maxBytes: number,
 ) {
   try {
-    for (let offset = fromOffset; ; ) {
+    for (let offset = fromOffset; ;) {
       const fetched = await settle(fetchPartition(driver, partition, { offset, maxBytes }));
       if (!(fetched instanceof KafkaError && fetched.error === 'OFFSET_OUT_OF_RANGE')) return unwrap(fetched);
       const [start] = (await listOffsets(driver, [partition], { timestamp: EARLIEST_TIMESTAMP })).map(unwrap);

@@ -85,7 +85,7 @@ async function replayBatch(shard: Shard, scanner: SegmentScanner): Promise<void>
   const marker = scanner.tryReadMarker();
   if (marker !== undefined) shard.offsets.endTransaction(producerId, marker.type === 'COMMIT');
   if (isControl) return;
-  for (const cursor = await scanner.records(); cursor.next(); ) {
+  for (const cursor = await scanner.records(); cursor.next();) {
     const record = cursor.key && decodeGroupRecord(cursor.key, cursor.value);
     if (record)
       replayRecord(shard, record, baseOffset + cursor.offsetDelta, isTransactional ? producerId : null);

@@ -126,7 +126,7 @@ export class RecordsEditor {
     this.isLoading = true;
     try {
       const all: ListRecord[] = [];
-      for (let from = -1; from < all.length && all.length < count; ) {
+      for (let from = -1; from < all.length && all.length < count;) {
         from = all.length;
         all.push(
           ...(await session.call('producers.readList', {

@@ -68,7 +68,7 @@ describe.each(sample(RECIPES, { long: 4 }))('$id', (recipe) => {
     await lab.send();
     const user = await RecipeUser.start(lab, recipe);
     const { topics, diagram } = user.run.recorded;
-    for (let isRunning = true; isRunning; ) {
+    for (let isRunning = true; isRunning;) {
       isRunning = (await user.pressNext(1)).status === 'running';
       launch()
         .createProducer()
@@ -118,7 +118,7 @@ describe.each(sample(RECIPES, { long: 4 }))('$id', (recipe) => {
     const { lab, sim } = await startLab(recipe);
     await lab.press('topics.delete', { topic: 'pay' });
     const user = await RecipeUser.start(lab, recipe);
-    for (let isRunning = true; isRunning; ) {
+    for (let isRunning = true; isRunning;) {
       isRunning = (await user.pressNext(1)).status === 'running';
       const { moment } = await lab.calls['story.headline']({ isLive: true });
       expect((await sim.settle(readSlide(user))).moment).toEqual(moment);

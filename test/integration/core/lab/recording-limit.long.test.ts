@@ -189,7 +189,7 @@ describe('an external client above the recording rate', () => {
     const consumer = new KafkaConsumer(options('reader', { 'max.partition.fetch.bytes': '1000' }));
     consumer.assign([PARTITION]);
     consumer.seek(PARTITION, 0);
-    for (let read = 0; read < RECORDS; ) read += (await sim.settle(consumer.poll(1_000))).length;
+    for (let read = 0; read < RECORDS;) read += (await sim.settle(consumer.poll(1_000))).length;
     await sim.settle(consumer.close());
     await wait(1_000);
     const { recorded, counted } = count('reader', 'Fetch');

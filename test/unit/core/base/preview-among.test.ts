@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { previewEnds } from '#core/base/preview.ts';
 import { previewAmong } from '#core/base/preview-among.ts';
@@ -34,11 +34,11 @@ test('leaves short texts whole, and keeps the ends if they have the differences'
   expect(previewAmong(texts)).toEqual(texts.map((text) => previewEnds(Buffer.from(text))));
 });
 
-test('gives equal texts equal previews, and different texts different ones of bounded length', () => {
+test('gives equal texts equal previews, and different texts different ones of bounded length', async () => {
   const edits = fc.array(fc.tuple(fc.nat(400), fc.constantFrom('', 'a', 'b', ' ', '😀', '주문', '","')), {
     maxLength: 2,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(createEvent('PAID', 400), '가나 다😀라 '.repeat(20) + createEvent('접수', 300)),
       fc.array(edits, { maxLength: 12 }),

@@ -56,7 +56,7 @@ function omitFirstOffsets(views: readonly BatchView[]): unknown {
 function surroundLog(first: Buffer, last: Buffer): void {
   const bytes = fs.readFileSync(segment.log);
   let next = 1000;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const batch = new RecordBatch(bytes, at);
     const { lastOffsetDelta } = batch;
     batch.baseOffset = next;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatRecords } from '#core/lab-api/records/format-records.ts';
 import { type ReadOptions, readRecords } from '#core/lab-api/records/read-records.ts';
@@ -141,7 +141,7 @@ describe('editing a stored list', () => {
     expect(formatRecords(records, reading)).toMatchObject({ text, reading });
   });
 
-  test('gives a text that has exactly its records', () => {
+  test('gives a text that has exactly its records', async () => {
     const bytes = fc.base64String().map((base64) => ({ base64 }));
     const data = fc.oneof(fc.string({ unit: 'binary' }), fc.json(), bytes, fc.constant(null));
     const record: fc.Arbitrary<ListRecord> = fc.record(
@@ -155,7 +155,7 @@ describe('editing a stored list', () => {
       { requiredKeys: ['key', 'value', 'headers'] },
     );
     const form = fc.constantFrom('lines', 'jsonValues', 'tableRows', 'tableRecords');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(record, { minLength: 1 }), form, (records, form) => {
         const { text, reading } = formatRecords(records, { form });
         expect(readRecords(text, reading).records).toEqual(records);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { APIS } from '#core/protocol/api-registry.ts';
 import { ByteReader } from '#core/protocol/byte-reader.ts';
@@ -9,17 +9,16 @@ import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts'
 import { responseCodec } from '#core/protocol/schema/codec.ts';
 import { shapeArbitrary, toDecodedForm } from '../../../support/protocol/schema-arbitrary.ts';
 
-test.each(APIS)('encodes the error in every version of $name', (api) => {
+test.each(APIS)('encodes the error in every version of $name', async (api) => {
   for (let version = api.versions[0]; version <= api.versions[1]; version++) {
     const codec = responseCodec(api, version);
-    const responses = fc
-      .sample(shapeArbitrary(api.request, version), { seed: 1, numRuns: 8 })
-      .map((sample) => {
-        const request = toDecodedForm(api.request, version, sample);
-        const writer = new ByteWriter();
-        codec.write(writer, createErrorResponse({ api, version, request }, 'NOT_COORDINATOR'));
-        return codec.read(new ByteReader(Buffer.concat(writer.finish())));
-      });
+    const samples = await fc.sample(shapeArbitrary(api.request, version), { seed: 1, numRuns: 8 });
+    const responses = samples.map((sample) => {
+      const request = toDecodedForm(api.request, version, sample);
+      const writer = new ByteWriter();
+      codec.write(writer, createErrorResponse({ api, version, request }, 'NOT_COORDINATOR'));
+      return codec.read(new ByteReader(Buffer.concat(writer.finish())));
+    });
     expect(JSON.stringify(responses), `v${version}`).toMatch(/errorCode":16\b/i);
   }
 });

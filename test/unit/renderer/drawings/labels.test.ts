@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { previewEnds } from '#core/base/preview.ts';
 import {
@@ -79,7 +79,7 @@ describe('Labels', () => {
     expect(fitText('ab<U+200B>cd', 8, COLUMNS)).toBe('ab…');
   });
 
-  it('fits the width, and gives different texts different labels unless it reports that it could not', () => {
+  it('fits the width, and gives different texts different labels unless it reports that it could not', async () => {
     const word = fc.constantFrom(
       'a',
       'order',
@@ -100,7 +100,7 @@ describe('Labels', () => {
       fc.array(word, { minLength: 1, maxLength: 12 }).map((words) => words.join('')),
       { maxLength: 12 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         texts,
         fc.constantFrom('content', 'name'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
@@ -49,7 +49,7 @@ function formatCells(cells: readonly SegmentCell[]): string {
     .join(', ');
 }
 
-test('a map of any size fits, draws the focused batch, and accounts for every segment and offset', () => {
+test('a map of any size fits, draws the focused batch, and accounts for every segment and offset', async () => {
   const sizes = fc.record({
     count: fc.integer({ min: 1, max: 1000 }),
     length: fc.constantFrom(1, 3, 40, 50_000),
@@ -57,7 +57,7 @@ test('a map of any size fits, draws the focused batch, and accounts for every se
     width: fc.integer({ min: 560, max: 2000 }),
     language: fc.constantFrom('en', 'ko'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, ({ count, length, seed, width, language }) => {
       const offset = seed % (count * length);
       const log = createLog(count, length, offset);

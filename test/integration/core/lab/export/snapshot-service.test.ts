@@ -209,7 +209,7 @@ describe('the snapshot service', () => {
   it('downloads and uploads an archive in chunks', async () => {
     const { download, sizeBytes } = await exportTo(null);
     const chunks: Buffer[] = [];
-    for (let position = 0, isLast = false; !isLast; ) {
+    for (let position = 0, isLast = false; !isLast;) {
       const chunk = await client.call('snapshots.downloadChunk', { download: download ?? '', position });
       const bytes = Buffer.from(chunk.base64, 'base64');
       chunks.push(bytes);

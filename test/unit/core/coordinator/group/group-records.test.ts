@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ConsumerGroupRecord } from '#core/coordinator/group/consumer/consumer-group-records.ts';
 import type { MemberState } from '#core/coordinator/group/consumer/consumer-member.ts';
@@ -89,8 +89,8 @@ const records: readonly fc.Arbitrary<ConsumerGroupRecord>[] = [
 ];
 
 describe('group record codec', () => {
-  test('round-trips consumer group records', () => {
-    fc.assert(
+  test('round-trips consumer group records', async () => {
+    await fc.assert(
       fc.property(fc.oneof(...records), (record) => {
         const { key, value } = encodeGroupRecord(record);
         expect(decodeGroupRecord(key, value)).toEqual(record);

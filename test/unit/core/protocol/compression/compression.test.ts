@@ -21,7 +21,7 @@ const fixtures = new URL('../../../../fixtures/records/plain/', import.meta.url)
 function readPayloads(file: string): Map<string, Buffer> {
   const bytes = readFileSync(new URL(file, fixtures));
   const found = new Map<string, Buffer>();
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const batch = new RecordBatch(bytes, at);
     found.set(codecName(batch.codec) ?? '?', batch.payload);
     at += batch.size;

@@ -28,7 +28,7 @@ function createLayout(
   const { end = 1_000_000, isNewestFirst = true, holes: gaps = [] } = options;
   const spans: RowSpan[] = [];
   if (loadedRange !== null) {
-    for (let offset = loadedRange[0]; offset <= loadedRange[1]; ) {
+    for (let offset = loadedRange[0]; offset <= loadedRange[1];) {
       const gap = gaps.find(({ first }) => first === offset);
       const span = gap ?? { first: offset, last: offset };
       spans.push(span);

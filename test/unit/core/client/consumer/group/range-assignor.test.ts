@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type GroupMember, rangeAssignor } from '#core/client/consumer/group/assignors.ts';
 
@@ -65,10 +65,10 @@ describe('the range assignor', () => {
     });
   });
 
-  test('assigns every subscribed partition exactly once and balances each topic', () => {
+  test('assigns every subscribed partition exactly once and balances each topic', async () => {
     const topics = fc.uniqueArray(fc.constantFrom('p', 'q', 'r'), { minLength: 1 });
     const members = fc.uniqueArray(fc.string({ minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         members,
         topics,
