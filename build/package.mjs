@@ -7,13 +7,12 @@
  *
  * Packages the Electron in ELECTRON_OVERRIDE_DIST_PATH, or else downloads the pinned version.
  */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, execSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { createPackageConfig } from './electron-builder.mjs';
 import { findElectron } from './lib/electron.mjs';
 import { ROOT } from './lib/install.mjs';
-import { packCli } from './lib/pack-cli.mjs';
 import { buildIfStale } from './lib/stale.mjs';
 
 function fail(message) {
@@ -36,11 +35,22 @@ async function selectElectron() {
   return { electronDist, electronVersion: version.trim() };
 }
 
+/** Writes the files that package.json lists into a tarball in release/, and returns its path. */
+function packCli() {
+  fs.mkdirSync(path.join(ROOT, 'release'), { recursive: true });
+  try {
+    const command = 'npm pack --ignore-scripts --loglevel=error --pack-destination=release';
+    return path.join(ROOT, 'release', execSync(command, { cwd: ROOT, encoding: 'utf8' }).trim());
+  } catch (error) {
+    return fail(error.message);
+  }
+}
+
 await buildIfStale();
 
 const targets = process.argv.slice(2).filter((target) => target !== 'cli');
 if (process.argv.includes('cli')) {
-  console.log(await packCli().catch((error) => fail(error.message)));
+  console.log(packCli());
   if (targets.length === 0) process.exit(0);
 }
 

@@ -15,6 +15,10 @@ const NPM_ARGS = [
   '--include=optional',
   '--include=peer',
   '--no-legacy-peer-deps',
+  // Otherwise `prepare` would start this installation again. No dependency needs its install script.
+  '--ignore-scripts',
+  // An installation from a Git URL passes its own `--global` on to `prepare`.
+  '--no-global',
   '--loglevel=error',
   // By default, npm reports an unreachable registry only after 70 s.
   '--fetch-retry-mintimeout=5000',
@@ -91,6 +95,11 @@ function listPackages() {
       ? { ...entry, folder }
       : [];
   });
+}
+
+/** Returns the folders of the installed packages that Fencepost loads at run time. */
+export function listRuntimeFolders() {
+  return listPackages().flatMap((each) => (each.dev || readVersion(each) === undefined ? [] : each.folder));
 }
 
 /** npm may leave out an optional package, but a folder without any native one was installed for another system. */
