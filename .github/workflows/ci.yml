@@ -46,10 +46,10 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
@@ -69,7 +69,7 @@ jobs:
       - if: runner.os != 'Linux'
         run: npm run ${{ matrix.command }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-results-${{ matrix.os }}-${{ strategy.job-index }}
           path: test-results
@@ -83,10 +83,10 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
@@ -94,9 +94,12 @@ jobs:
         env:
           # electron-builder otherwise skips even the ad-hoc signature in a pull request. No certificate is involved.
           CSC_FOR_PULL_REQUEST: true
+      # The tarball is the same for every system.
+      - if: runner.os == 'Linux'
+        run: npm run package -- cli
 
       # Before the tests, so that a failing one does not withhold the installers.
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: installers-${{ matrix.os }}
           path: |
@@ -156,7 +159,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: installers-*
           path: installers
@@ -165,8 +168,11 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
+        # A new draft often cannot be looked up at once (cli/cli#6599), so it is created with its files.
         run: |
-          gh release view "$GITHUB_REF_NAME" > /dev/null ||
-            gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "Fencepost ${GITHUB_REF_NAME#v}" --notes 'See CHANGELOG.md.'
-          test "$(gh release view "$GITHUB_REF_NAME" --json isDraft --jq .isDraft)" = true
-          gh release upload "$GITHUB_REF_NAME" installers/* --clobber
+          if is_draft=$(gh release view "$GITHUB_REF_NAME" --json isDraft --jq .isDraft); then
+            test "$is_draft" = true
+            gh release upload "$GITHUB_REF_NAME" installers/* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" installers/* --draft --verify-tag --title "Fencepost ${GITHUB_REF_NAME#v}" --notes 'See CHANGELOG.md.'
+          fi

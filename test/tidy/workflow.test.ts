@@ -10,6 +10,14 @@ test('the workflow uploads the installers before it tests them', () => {
   expect(workflow.slice(0, workflow.indexOf('npm run test:package'))).toContain('name: installers-');
 });
 
+test('the workflow packs the command line before it uploads the tarball', () => {
+  expect(workflow.slice(0, workflow.indexOf('release/*.tgz'))).toContain('npm run package -- cli');
+});
+
+test('the workflow does not look up a release that it has just created', () => {
+  expect(workflow.slice(workflow.indexOf('gh release create'))).not.toMatch(/gh release (view|upload)/);
+});
+
 test('only the job that makes a draft release for a version tag may write', () => {
   const { permissions, jobs } = parse(workflow);
   expect(permissions).toEqual({ contents: 'read' });
