@@ -1,4 +1,4 @@
-/** Groups items by key, preserving order. Equivalent to `Map.groupBy`, which Node 20 lacks. */
+/** Groups items by key, preserving order. Equivalent to `Map.groupBy`, which Electron 25 and Safari 16 lack. */
 export function groupBy<K, T>(items: Iterable<T>, getKey: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {

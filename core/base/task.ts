@@ -51,7 +51,7 @@ export function onAbort(signal: AbortSignal | undefined, listener: () => void): 
   return () => signal?.removeEventListener('abort', listener);
 }
 
-/** Runs `use` with a signal that is aborted when either signal is. Replaces `AbortSignal.any`, which needs Node 20.3. */
+/** Runs `use` with a signal that is aborted when either signal is. Replaces `AbortSignal.any`, which Electron 25 lacks. */
 export async function withEitherSignal<T>(
   first: AbortSignal | undefined,
   second: AbortSignal | undefined,

@@ -151,7 +151,7 @@ export class Partition {
 
   /** Appends one batch as the leader. See `PartitionLog.append`. */
   append(records: Buffer, options: Omit<AppendOptions, 'leaderEpoch'>): MaybePromise<AppendResult> {
-    // The spread comes last, because Node 20 creates a hidden class per call for properties that follow one.
+    // The spread comes last, because older versions of V8 create a hidden class per call for properties that follow one.
     return andThen(
       this.log.append(records, { leaderEpoch: this.#state.leaderEpoch, ...options }),
       (result) => {

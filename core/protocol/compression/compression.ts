@@ -2,7 +2,7 @@
  * Compresses and decompresses record batch payloads by codec ID.
  *
  * Small batches are processed synchronously, large ones in the thread pool to avoid blocking the event loop. zstd is
- * async-only before Node 22.15. Use `canCompressSync` and `canDecompressSync` to choose. Decompression always has an
+ * async-only in Electron 25. Use `canCompressSync` and `canDecompressSync` to choose. Decompression always has an
  * output limit.
  * @see Kafka's `CompressionType`
  */
@@ -73,7 +73,7 @@ export function compress(codec: number, bytes: Buffer, level?: number): Buffer {
     case CODEC.lz4:
       return compressLz4(bytes);
     case CODEC.zstd:
-      assert(isZstdSync, 'synchronous zstd requires Node 22.15');
+      assert(isZstdSync, 'synchronous zstd requires zstd in node:zlib');
       return compressZstd(bytes, level);
     default:
       throw unknownCodecError(codec);
@@ -113,7 +113,7 @@ export function decompress(codec: number, bytes: Buffer, maxSize = DECOMPRESSED_
     case CODEC.lz4:
       return decompressLz4(bytes, maxSize);
     case CODEC.zstd:
-      assert(isZstdSync, 'synchronous zstd requires Node 22.15');
+      assert(isZstdSync, 'synchronous zstd requires zstd in node:zlib');
       return decompressZstd(bytes, maxSize);
     default:
       throw unknownCodecError(codec);
@@ -122,7 +122,7 @@ export function decompress(codec: number, bytes: Buffer, maxSize = DECOMPRESSED_
 
 /**
  * Like `decompress`, but runs in the thread pool and supports every codec.
- * @param limitsMemory If true, `maxSize` also limits peak memory. Before Node 22.15, zstd data is then rejected if the upper bound on its
+ * @param limitsMemory If true, `maxSize` also limits peak memory. In Electron 25, zstd data is then rejected if the upper bound on its
  *   decompressed size exceeds `maxSize`.
  */
 export async function decompressAsync(

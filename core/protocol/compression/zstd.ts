@@ -1,6 +1,6 @@
 /**
- * zstd (RFC 8878). Asynchronous compression uses `@mongodb-js/zstd`; everything else prefers node:zlib, which has zstd
- * since Node 22.15. Each is the other's fallback (ADR 0019). Concatenated frames are read as one stream.
+ * zstd (RFC 8878). Asynchronous compression uses `@mongodb-js/zstd`; everything else prefers node:zlib, which lacks zstd
+ * in Electron 25. Each is the other's fallback (ADR 0019). Concatenated frames are read as one stream.
  * @see Kafka's `ZstdCompression`
  */
 import zlib from 'node:zlib';

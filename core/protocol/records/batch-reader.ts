@@ -7,7 +7,7 @@
  * Even with a valid header, reading can throw `DecodeError` for malformed records or
  * `CompressionError` if decompression fails.
  *
- * Large compressed batches, and zstd before Node 22.15, need the `*Async` functions; see `canReadSync`.
+ * Large compressed batches, and zstd in Electron 25, need the `*Async` functions; see `canReadSync`.
  * @see Kafka's `ByteBufferLogInputStream`, `DefaultRecordBatch.iterator`
  */
 
