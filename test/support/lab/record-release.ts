@@ -10,6 +10,7 @@ import { setTimeout } from 'node:timers/promises';
 import { startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { chooseAction, isInProgress } from '#core/lab-api/views/demo-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { CourseProgress } from '#core/lab-api/views/lesson-views.ts';
@@ -17,6 +18,7 @@ import { type Draft, type StoryText, toVisitDraftKey } from '#core/lab-api/views
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTestDirectory, fixturePath, repositoryPath } from '../system/files.ts';
 import { sendRecords } from './send-records.ts';
+import { setList } from './set-list.ts';
 import { createTransportPair } from './transport-pair.ts';
 
 /** The contents of `written.json`: what the user entered. A field is absent if the release could not store it. */
@@ -30,6 +32,10 @@ export interface Written {
   /** The values in the topic `replicated`, on three brokers. */
   readonly replicated?: readonly string[];
   readonly clients?: readonly ProcessView['settings'][];
+  /** The producer's own records, which it has not sent yet. */
+  readonly list?: readonly ListRecord[];
+  /** The calls of the experiment's steps in the log snapshot. */
+  readonly steps?: readonly string[];
   readonly progress?: CourseProgress;
   readonly windowSettings?: InputOf<'lab.updateWindowSettings'>;
   readonly connection?: InputOf<'connections.save'>;
@@ -47,6 +53,14 @@ const PAYMENTS = [
   ['고객-8', '{"paymentId":"p-1003","memo":"환불 요청"}', 'committed'],
   ['customer-17', '{"paymentId":"p-1004","amount":700}', 'open'],
 ] as const;
+const LIST: readonly ListRecord[] = [
+  {
+    key: '고객-8',
+    value: '{"paymentId":"p-2001","amount":3300}',
+    headers: [{ key: 'trace', value: 'a1f3' }],
+  },
+  { key: 'customer-42', value: null, headers: [] },
+];
 const PRODUCER = {
   recordsPerTransaction: 1,
   transactionsPerSecond: 0,
@@ -141,7 +155,7 @@ async function runDemo(): Promise<void> {
   }
 }
 
-async function writePayments(): Promise<Pick<Written, 'records' | 'committedOffset' | 'clients'>> {
+async function writePayments(): Promise<Pick<Written, 'records' | 'committedOffset' | 'clients' | 'list'>> {
   await client.call('topics.create', { topic: 'payments', partitions: 1 });
   const producer = await client.call('producers.start', {
     ...PRODUCER,
@@ -170,7 +184,9 @@ async function writePayments(): Promise<Pick<Written, 'records' | 'committedOffs
       (await client.call('groups.lag', { groupId: 'billing' }))[0]?.committedOffset === committedOffset,
   );
   const records = PAYMENTS.map((payment, index) => [2 * index, ...payment].join(' '));
-  return { records, committedOffset, clients: [producer.settings, consumer.settings] };
+  await setList(client.call.bind(client), process, LIST);
+  const { settings } = await waitForProcess(process, () => true);
+  return { records, committedOffset, clients: [settings, consumer.settings], list: LIST };
 }
 
 async function saveSettings(): Promise<
@@ -182,7 +198,11 @@ async function saveSettings(): Promise<
   const progress = {
     duplicates: { isFinished: true, isMissed: true },
     'record-keys': { isFinished: true },
-    'lost-ack': { isFinished: true, solution: { attack: ['lose-response', 'deliver'], program: fix } },
+    'lost-ack': {
+      isFinished: true,
+      solution: { attack: ['lose-response', 'deliver'], program: fix },
+      work: { part: 'break', moves: ['lose-response'], program, hintCounts: { break: 1, fix: 0 } },
+    },
   } as const;
   for (const lesson of Object.keys(progress) as (keyof typeof progress)[])
     await client.call('lessons.updateProgress', { lesson, ...progress[lesson] });
@@ -223,7 +243,7 @@ async function saveSettings(): Promise<
   return { progress, windowSettings, connection, verifyCommand };
 }
 
-async function writeNotesAndExport(): Promise<Pick<Written, 'drafts' | 'text'>> {
+async function writeNotesAndExport(): Promise<Pick<Written, 'drafts' | 'text' | 'steps'>> {
   const { startedAtMs } = await client.call('lab.describe', null);
   const step = (await client.call('story.read', { subject: 'sandbox' }))?.steps.at(-1);
   const topic = (await client.call('snapshots.listNoteTopics', null)).find(
@@ -252,5 +272,11 @@ async function writeNotesAndExport(): Promise<Pick<Written, 'drafts' | 'text'>> 
     path: `${output}/snapshot.fence`,
     story: { ...text, subject: 'sandbox' },
   });
-  return { drafts, text };
+  const { archiveId } = await client.call('snapshots.open', {
+    path: `${output}/snapshot.fence`,
+    upload: null,
+  });
+  const view = await client.call('experiments.read', { source: archiveId });
+  if ('missing' in view) throw new Error(`The log snapshot has no experiment: ${view.missing}.`);
+  return { drafts, text, steps: view.experiment.steps.map(({ call }) => call) };
 }

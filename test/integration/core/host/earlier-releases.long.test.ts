@@ -102,7 +102,12 @@ async function expectState(client: LabClient, written: Written): Promise<void> {
   expect((await client.call('verify.readForm', null))?.application.command).toBe(written.verifyCommand);
   const cards = (await client.call('producers.list', {})).value;
   // The lab adds the identity of a card's topics when it restores the card.
-  expect(cards.map(({ settings: { launchTopics: _, ...settings } }) => settings)).toEqual(clients);
+  const omitTopics = (settings: object) => ({ ...settings, launchTopics: undefined });
+  expect(cards.map(({ settings }) => omitTopics(settings))).toEqual(clients.map(omitTopics));
+  if (written.list) {
+    const page = { process: cards[0]?.id ?? '', from: 0, count: 100 };
+    expect(await client.call('producers.readList', page)).toEqual(written.list);
+  }
   // No screen has the title of the draft `sandbox` any more, but the Export dialog lists every note that was never exported.
   const shown = drafts.map(({ key, title, description, notes }) =>
     key === 'sandbox'
@@ -161,6 +166,10 @@ describe.each(RELEASES)('what %s wrote', (release) => {
     const { source, story } = await openWhole(client, fixturePath(`releases/${release}/snapshot.fence`));
     await expectLogs(client, written, source);
     if (written.text) expect(story).toMatchObject(written.text);
+    if (written.steps) {
+      const steps = written.steps.map((call) => ({ call }));
+      expect(await client.call('experiments.read', { source })).toMatchObject({ experiment: { steps } });
+    }
   });
 });
 
