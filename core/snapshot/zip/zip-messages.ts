@@ -5,7 +5,6 @@ export const zipMessage = defineMessages({
   'zip.notZip': 'it is not a ZIP file, or its end is missing',
   'zip.malformed': 'the ZIP structure is corrupt or ambiguous ({reason})',
   'zip.malformedTar': 'it is not a tar archive, or it is corrupt or incomplete ({reason})',
-  'zip.split': 'split ZIP archives are not supported',
   'zip.headersTooLarge': 'the ZIP headers are too large',
   'zip.tooManyEntries': 'it has more than {max} entries; export fewer topics',
   'zip.tooLarge': 'its extracted size exceeds the limit of {max} bytes',

@@ -23,7 +23,6 @@ const METHOD = { stored: 0, deflated: 8 };
 /** General purpose flags for traditional, strong and central directory encryption. */
 const ENCRYPTION_FLAGS = 0x2041;
 const CENTRAL_HEADER = { signature: 0x02014b50, size: 46 };
-const END_RECORD_SIZE = 22;
 const UNIX_TYPE = { mask: 0o170000, file: 0o100000, directory: 0o040000 };
 const WINDOWS_REPARSE_POINT = 0x400;
 
@@ -188,10 +187,6 @@ async function* readCentralDirectory(file: DiskFile, limits: ZipLimits): AsyncGe
       throw new InvalidSnapshotError(zipMessage('zip.notZip'));
     rethrowParseError(error);
   }
-  // The ZIP end record has two entry counts: one for this volume and a total. Check both, because zip.js ignores the
-  // first but other tools use it.
-  const end = readBytes(file, size - reader.comment.length - END_RECORD_SIZE, END_RECORD_SIZE);
-  if (end.readUInt16LE(8) !== end.readUInt16LE(10)) throw new InvalidSnapshotError(zipMessage('zip.split'));
 }
 
 /** Rethrows an error from zip.js as `InvalidSnapshotError`. I/O errors are unchanged. */

@@ -6,7 +6,6 @@ export const zipMessagesKo: Translation<typeof zipMessage> = {
   'zip.notZip': 'ZIP 파일이 아니거나 끝부분이 잘렸습니다.',
   'zip.malformed': 'ZIP 구조가 손상되었거나 모호합니다({reason}).',
   'zip.malformedTar': 'tar 파일이 아니거나, 손상되었거나, 끝부분이 잘렸습니다({reason}).',
-  'zip.split': '분할 압축된 ZIP 파일은 지원하지 않습니다.',
   'zip.headersTooLarge': 'ZIP 헤더가 너무 큽니다.',
   'zip.tooManyEntries': '항목이 {max}개를 넘습니다. 토픽 수를 줄여 내보내세요.',
   'zip.tooLarge': '압축을 푼 크기가 한도인 {max}바이트를 넘습니다.',

@@ -214,7 +214,9 @@ describe('extraction of an untrusted snapshot archive', () => {
     const one = Buffer.from(original);
     one.writeUInt16LE(1, original.length - 22 + 8);
     writeFileSync(harness.path('disk.fence'), one);
-    expect(await expectRejection('disk.fence')).toBe('split ZIP archives are not supported');
+    expect(await expectRejection('disk.fence')).toBe(
+      'the ZIP structure is corrupt or ambiguous (mismatched disk numbers)',
+    );
     // The entry count in the ZIP64 end record differs from the one in the standard end record.
     const [position, sizeBytes] = [end.readUInt32LE(16), end.readUInt32LE(12)];
     const inconsistent = Buffer.concat([
