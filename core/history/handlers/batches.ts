@@ -1,6 +1,6 @@
 /**
  * Decides which attempts belong to one batch. This is the history's only inference: without idempotence, nothing in a request
- * says that it is a retry. Each link states its `Evidence`.
+ * says that it is a retry. Each link states its `Evidence`. docs/faults.md lists the duplicates that it misses.
  */
 
 import { BoundedMap } from '#core/base/bounded-map.ts';

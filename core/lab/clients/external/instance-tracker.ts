@@ -343,6 +343,8 @@ function isOtherProcess({ osPid }: ExternalClient, connection: Connection): bool
 /**
  * Returns true if a closed connection was probably given up after a timeout, and a request on a new one continues its work. Soon after the
  * close, one sign suffices: a response may have been on its way, and the client may first send a batch that the broker has not read.
+ * A program that is restarted that soon can therefore be taken for its predecessor. Conversely, a producer becomes a second instance if
+ * more than `READ_AHEAD_BYTES_MAX` of its requests is queued on the old connection, because the broker then sees the close too late.
  */
 function isReplacedBy(closed: Connection, { openedAtMs }: Connection, sent: RequestEvent['data']): boolean {
   const isSoon = Math.abs(openedAtMs - (closed.endedAtMs ?? Number.POSITIVE_INFINITY)) <= RECONNECT_MS_MAX;
