@@ -10,8 +10,8 @@ const INTRODUCTION = `# Course claims
 <!-- Generated from core/course by \`npm run docs\`. Do not edit. -->
 
 A claim is a statement from a Kafka course; C08 and C24 go beyond the course. A row without an ID is a wrong version of the claim above it.
-${CATALOGUE.length} scenarios test ${CLAIM_IDS.length} claims on Fencepost's own brokers and client, which also emulates older Java clients.
-Run one under "Go deeper" at the end of its lesson, or with \`fencepost scenario run C17\`.
+${CATALOGUE.length} [scenarios](../core/course/scenarios) test ${CLAIM_IDS.length} claims on Fencepost's own brokers and client, which also emulates older Java clients.
+Run one under "Go deeper" at the end of its lesson, or with \`fencepost scenario run C17\`. \`fencepost scenario list\` shows the scenarios of each claim.
 
 The course's topics and claims follow two Korean study notes, which we paraphrase: "Kafka 입문3" by junsu (July 2026, CC BY 4.0), and an
 unsigned note on at-most-once, at-least-once and exactly-once delivery. We thank both authors.
@@ -23,8 +23,8 @@ export function renderClaims(): string {
     const claims = CATALOGUE.flatMap((scenario) => (scenario.chapter === chapter ? scenario.claims : []));
     return [
       `## ${chapter.charAt(0).toUpperCase()}${chapter.slice(1)}\n`,
-      '| ID | Claim | Status | Notes | Lesson | Scenarios |',
-      '| --- | --- | --- | --- | --- | --- |',
+      '| ID | Claim | Status | Notes | Lesson |',
+      '| --- | --- | --- | --- | --- |',
       ...CLAIM_IDS.filter((claim) => claims.includes(claim)).flatMap(renderRows),
       '',
     ].join('\n');
@@ -34,21 +34,11 @@ export function renderClaims(): string {
 
 function renderRows(claim: ClaimId): string[] {
   const text = COURSE_TEXT.en.claims[claim];
-  const links = CATALOGUE.filter(({ claims }) => claims.includes(claim)).map(
-    ({ id, chapter }) => `[${id}](../core/course/scenarios/${chapter}/${id}/scenario.ts)`,
-  );
   const lessons = LESSONS.filter(({ claims }) => claims.includes(claim)).map(
     (lesson) => lesson.text.en.title,
   );
   return [
-    [claim, text?.statement, text?.status ?? 'true', text?.note, lessons.join('; '), links.join(', ')],
-    ...(text?.misconceptions ?? []).map(({ statement, status, note }) => [
-      '',
-      statement,
-      status,
-      note,
-      '',
-      '',
-    ]),
+    [claim, text?.statement, text?.status ?? 'true', text?.note, lessons.join('; ')],
+    ...(text?.misconceptions ?? []).map(({ statement, status, note }) => ['', statement, status, note, '']),
   ].map((cells) => `| ${cells.join(' | ')} |`);
 }
