@@ -8,24 +8,13 @@ export const FIDELITY = path.join(ROOT, 'docs', 'fidelity.md');
 const BEGIN_MARKER = '<!-- generated from the headers of core/broker/handlers: npm run docs -->';
 const END_MARKER = '<!-- end of the generated part -->';
 
-/** Returns the paragraphs of a file's leading comment, each joined into one line. */
-function readHeader(source) {
-  const comment = /^\/\*\*([\s\S]*?)\*\//.exec(source)?.[1] ?? '';
-  const lines = comment.split('\n').map((line) => line.replace(/^\s*\* ?/, '').trim());
-  return lines
-    .join('\n')
-    .trim()
-    .split(/\n\s*\n/)
-    .map((paragraph) => paragraph.replaceAll('\n', ' ').trim());
-}
-
-/** Renders the section for one API. Throws unless the handler's header starts with the API's name and key. */
-function renderSection(file) {
-  const paragraphs = readHeader(fs.readFileSync(path.join(HANDLERS_DIRECTORY, file), 'utf8'));
-  const [, title, rest] = /^(\w+ \(\d+\))[,:.]?\s*(.*)$/s.exec(paragraphs[0] ?? '') ?? [];
-  if (title === undefined)
+/** Returns an API's name and versions, as in "EndTxn 0–5". Throws unless the handler's header starts with them. */
+function renderApi(file) {
+  const source = fs.readFileSync(path.join(HANDLERS_DIRECTORY, file), 'utf8');
+  const [, name, min, max] = /^\/\*\*[\s*]*(\w+) \(\d+\), v(\d+)(?: to v(\d+))?/.exec(source) ?? [];
+  if (name === undefined)
     throw new Error(`${file} does not begin with its API, as in "EndTxn (26), v0 to v5: …"`);
-  return [`### ${title}`, rest, ...paragraphs.slice(1)].filter(Boolean).join('\n\n');
+  return max === undefined ? `${name} ${min}` : `${name} ${min}–${max}`;
 }
 
 function renderGeneratedPart() {
@@ -33,7 +22,7 @@ function renderGeneratedPart() {
     .readdirSync(HANDLERS_DIRECTORY)
     .filter((name) => /^\d+-.*\.ts$/.test(name))
     .sort();
-  return `${BEGIN_MARKER}\n\n${files.map(renderSection).join('\n\n')}\n\n${END_MARKER}`;
+  return `${BEGIN_MARKER}\n\n${files.map(renderApi).join(', ')}.\n\n${END_MARKER}`;
 }
 
 /** Returns the contents of docs/fidelity.md with the generated part updated. */

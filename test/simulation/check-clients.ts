@@ -29,7 +29,7 @@ const CHECKERS = {
   offsets: checkOffsets,
 } satisfies Record<string, Checker>;
 
-/** The name of a checker. See docs/simulation.md. */
+/** The name of a checker of the final state. */
 export type ClientCheckerName = keyof typeof CHECKERS;
 
 /** Returns the first violation that each checker finds. */

@@ -1,4 +1,4 @@
-/** The command `npm run simulate`. See docs/simulation.md. */
+/** The command `npm run simulate`. See CONTRIBUTING.md. */
 
 import { writeFileSync } from 'node:fs';
 import { Command, InvalidArgumentError } from 'commander';

@@ -1,4 +1,15 @@
-/** Runs one seed: starts a cluster and its clients, injects faults, waits for recovery and checks the result. */
+/**
+ * Runs one seed: starts a cluster and its clients, injects faults, waits for recovery and checks the result. Three in four seeds have
+ * three brokers. Even seeds use transaction version 2, and odd seeds version 1.
+ *
+ * The faults avoid the cases in which Kafka promises nothing: unclean elections, a power loss on a single broker or on two at a time
+ * (KIP-966), and the loss of whole batches from a rolled segment, which recovery cannot detect.
+ *
+ * These are not simulated: controller failure, a restart of the whole cluster, clock skew, corruption of synced data, reordered
+ * directory operations, socket backpressure, TLS, SASL, admin operations, retention, compacted application topics, acks=0, the consumer
+ * group protocol of KIP-848, and other clients. The workloads avoid compression in the thread pool (zstd, and batches from 64 KiB),
+ * because it would end outside the simulated clock.
+ */
 
 import { sleep } from '#core/base/clock.ts';
 import { groupBy } from '#core/base/group-by.ts';

@@ -1,6 +1,13 @@
 /**
  * Stores the titles, descriptions and notes that the user writes for exports. A browser's storage would lose them with its origin.
  * There is one draft per file or visit, one per run of a recipe or the demo, and one per topic ID for the notes on a cluster's records.
+ *
+ * | Text                          | Its draft        | The files that contain it              |
+ * | ----------------------------- | ---------------- | -------------------------------------- |
+ * | A run's title and description | That run's       | The exports of that run                |
+ * | Any other of those            | The visit's      | The other exports of the visit         |
+ * | A note on a position          | The visit's      | Every file that has the note's step    |
+ * | A note on a record            | Its topic ID's   | Every file that has the record's topic |
  */
 import * as v from 'valibot';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
