@@ -114,10 +114,10 @@ test('reports errors in the page and recovers from a failure to render', async (
   // The fault starts with the input, because an earlier update of the page would otherwise trigger it.
   const failRenderAfter = (input: 'click' | 'keydown') =>
     page.evaluate((type) => {
-      const { cloneNode } = Node.prototype;
+      const { importNode } = Document.prototype;
       const failNextRender = () => {
-        Node.prototype.cloneNode = () => {
-          Node.prototype.cloneNode = cloneNode;
+        Document.prototype.importNode = () => {
+          Document.prototype.importNode = importNode;
           throw new Error('cannot render');
         };
       };

@@ -109,13 +109,18 @@ export const test = base.extend<{
   paths: readonly string[];
   brokerCount: number;
   isUsed: boolean;
+  allowsFullScreen: boolean;
 }>({
   /** Whether the lab starts in the state that `LabUser.use` leaves. */
   isUsed: [false, { option: true }],
   brokerCount: [1, { option: true }],
   /** Paths passed on the command line for the lab to open. */
   paths: [[], { option: true }],
-  page: async ({ page }, use) => {
+  /** Chromium cannot resize a window in full screen, and most tests of slides try several sizes. */
+  allowsFullScreen: [false, { option: true }],
+  page: async ({ page, allowsFullScreen }, use) => {
+    if (!allowsFullScreen)
+      await page.addInitScript(() => Object.defineProperty(document, 'fullscreenEnabled', { value: false }));
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.stack ?? error.message));
     await use(page);

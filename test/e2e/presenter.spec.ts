@@ -84,150 +84,157 @@ test('the run without fencing is legible from the back row', { tag: '@full' }, a
   await expectNoViolations(page, 'light');
 });
 
-test('is full screen and keeps the display awake until it or full screen is left', async ({ page, lab }) => {
-  await page.context().grantPermissions(['screen-wake-lock']);
-  const { presenter } = await openLab(page, lab.url);
-  await presenter.expectToHoldScreen(() => page.keyboard.press('Escape'));
-  await presenter.expectToHoldScreen(() => page.evaluate(() => document.exitFullscreen()));
-});
+test.describe('in full screen', () => {
+  test.use({ allowsFullScreen: true });
 
-test('allows improvising, survives a reload and closes with Esc', async ({ page, lab }) => {
-  const { ui, presenter } = await openLab(page, lab.url);
-  await ui.goTo('Logs');
-  await ui.button('Present').click();
-  const ring = page.locator('[data-pointer-ring]');
-  await expect(ui.step('Start producer A')).toBeEnabled();
-  await page.mouse.move(600, 400);
-  await expect(ring).toBeVisible();
-  await page.keyboard.press('PageUp');
-  await expect(ring).toBeHidden();
-  await page.mouse.move(610, 400);
-  await expect(ring).toBeVisible();
-  await page.mouse.move(-50, -50);
-  await expect(ring).toBeHidden();
+  test('is full screen and keeps the display awake until it or full screen is left', async ({
+    page,
+    lab,
+  }) => {
+    await page.context().grantPermissions(['screen-wake-lock']);
+    const { presenter } = await openLab(page, lab.url);
+    await presenter.expectToHoldScreen(() => page.keyboard.press('Escape'));
+    await presenter.expectToHoldScreen(() => page.evaluate(() => document.exitFullscreen()));
+  });
 
-  await page.keyboard.press('Space');
-  await expect(presenter.main).toContainText('A started, committed one transaction and opened a second.');
-  await expect(presenter.main).not.toContainText(/TV[12]/);
-  await ui.improvise('Pause');
-  await expect(presenter.headline).toContainText('A is paused');
-  await ui.improvise('Skip to the timeout');
-  await expect(presenter.headline).toContainText('timed out');
-  await ui.improvise('Resume');
-  await expect(ui.step('Let A send')).toBeEnabled();
-  await expect(presenter.headline).toContainText('timed out');
-  await expect(presenter.main).toContainText(/rejects writes with an older epoch.*does not notify A/);
-  await expect(presenter.main).not.toContainText('zombie');
-  await ui.step('Start producer B').click();
-  await expect(presenter.headline).toContainText('zombie');
-  await expect(presenter.main.getByRole('region', { name: 'Producer A, zombie' })).toBeVisible();
+  test('allows improvising, survives a reload and closes with Esc', async ({ page, lab }) => {
+    const { ui, presenter } = await openLab(page, lab.url);
+    await ui.goTo('Logs');
+    await ui.button('Present').click();
+    const ring = page.locator('[data-pointer-ring]');
+    await expect(ui.step('Start producer A')).toBeEnabled();
+    await page.mouse.move(600, 400);
+    await expect(ring).toBeVisible();
+    await page.keyboard.press('PageUp');
+    await expect(ring).toBeHidden();
+    await page.mouse.move(610, 400);
+    await expect(ring).toBeVisible();
+    await page.mouse.move(-50, -50);
+    await expect(ring).toBeHidden();
 
-  await page.reload();
-  await expect(presenter.headline).toContainText('zombie');
-  await ui.button('Details').click();
-  await expect(page.locator(':fullscreen')).toBeAttached();
-  await expect(page.getByRole('complementary')).toContainText('transaction.timeout.ms expired');
-  await ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ }).click();
-  await expect(ui.inspector).toContainText('ABORT');
-  await page.keyboard.press('Escape');
-  await expect(ui.inspector).toBeHidden();
-  await page.context().grantPermissions(['clipboard-write']);
-  await ui.button('Copy image').click();
-  await expect(page.getByText('The image was copied.')).toBeVisible();
+    await page.keyboard.press('Space');
+    await expect(presenter.main).toContainText('A started, committed one transaction and opened a second.');
+    await expect(presenter.main).not.toContainText(/TV[12]/);
+    await ui.improvise('Pause');
+    await expect(presenter.headline).toContainText('A is paused');
+    await ui.improvise('Skip to the timeout');
+    await expect(presenter.headline).toContainText('timed out');
+    await ui.improvise('Resume');
+    await expect(ui.step('Let A send')).toBeEnabled();
+    await expect(presenter.headline).toContainText('timed out');
+    await expect(presenter.main).toContainText(/rejects writes with an older epoch.*does not notify A/);
+    await expect(presenter.main).not.toContainText('zombie');
+    await ui.step('Start producer B').click();
+    await expect(presenter.headline).toContainText('zombie');
+    await expect(presenter.main.getByRole('region', { name: 'Producer A, zombie' })).toBeVisible();
 
-  await ui.improvise('Start over');
-  await expect(presenter.main.getByRole('figure')).toContainText('demo-order-service-2');
-  await page.keyboard.press('Escape');
-  await expect(presenter.main).toBeHidden();
-});
-
-test('shows the answers of the quiz only in a run that asked its question', async ({ page, lab }) => {
-  const { ui, presenter } = await openLab(page, lab.url);
-  await presenter.open();
-  for (const name of PATHS.pause.slice(0, 2)) await ui.step(name).click();
-  await expect(presenter.headline).toContainText('A is paused');
-  await ui.improvise('Skip to the timeout');
-  await ui.step('Resume A').click();
-  await ui.step('Let A send').click();
-  await expect(ui.step('Inspect the rejection')).toBeEnabled();
-  await expect(presenter.main.getByRole('button', { name: /Append the batch/ })).toHaveCount(0);
-});
-
-test('keeps Details off a sandbox that has no room beside it', async ({ page, lab }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  const { ui, presenter } = await openLab(page, lab.url);
-  await ui.openSandbox();
-  await (await ui.addProducer()).press('Send');
-  await ui.button('Add consumer').click();
-  await presenter.open();
-  await ui.button('Details').click();
-  const details = presenter.main.getByLabel('Details', { exact: true });
-  for (const _ of ['with controls', 'without']) {
-    await expect(async () => {
-      const [panel, broker] = [
-        await details.boundingBox(),
-        await presenter.main.locator('.broker').boundingBox(),
-      ];
-      expect(panel?.y).toBeGreaterThanOrEqual((broker?.y ?? Infinity) + (broker?.height ?? 0));
-    }).toPass({ timeout: 30_000 });
-    await ui.button('Controls').click();
-  }
-});
-
-test('Space advances again after a control was used or left with the keyboard', async ({ page, lab }) => {
-  const { ui, presenter } = await openLab(page, lab.url);
-  const { keyboard } = page;
-  const more = presenter.main.getByRole('button', { name: 'More actions' });
-  const menu = page.getByLabel('More actions', { exact: true });
-  const [first = '', second = '', third = '', fourth = ''] = PATHS.pause;
-  const advance = async (key: string, next: string) => {
-    await keyboard.press(key);
-    await expect(ui.step(next)).toBeEnabled();
-    await expect(menu).toBeHidden();
-  };
-  await presenter.open();
-  await advance('Space', second);
-  await INPUTS.keyboard(more);
-  await expect(menu.locator('button:focus')).toBeVisible();
-  await keyboard.press('Space');
-  await expect(menu, 'Space works in a menu that has just opened').toBeHidden();
-  await INPUTS.keyboard(more);
-  await INPUTS.keyboard(menu.getByRole('button', { name: 'Start over' }));
-  await expect(presenter.main.getByRole('figure')).toContainText('demo-order-service-2');
-  await expect(ui.step(first)).toBeEnabled();
-  await expect(more).toBeFocused();
-  await advance('Space', second);
-
-  await keyboard.press('Tab');
-  await expect(presenter.main.getByRole('button', { name: 'Details' })).toBeFocused();
-  await keyboard.press('Space');
-  await expect(page.getByRole('complementary')).toBeVisible();
-  await advance('Space', third);
-
-  await keyboard.press('Shift+Tab');
-  await expect(more).toBeFocused();
-  await advance('ArrowLeft', 'Forward to step 2');
-  await advance('Space', third);
-  await advance('Space', fourth);
-});
-
-test('keeps a selected record in its place, and uncovered', async ({ page, lab }) => {
-  const { ui, presenter } = await openLab(page, lab.url);
-  await presenter.open();
-  await ui.playDemo();
-  await expect(ui.inspector).toBeVisible();
-  await page.keyboard.press('Escape');
-  await presenter.expectLegibleSlide();
-  const cells = ui.lane('demo-orders-0').getByRole('gridcell');
-  for (const cell of [cells.first(), cells.last()]) {
-    const box = await cell.boundingBox();
-    await cell.click();
-    await expect(ui.inspector).toBeVisible();
-    await cell.click({ trial: true });
-    expect(await cell.boundingBox()).toEqual(box);
+    await page.reload();
+    await expect(presenter.headline).toContainText('zombie');
+    await ui.button('Details').click();
+    await expect(page.locator(':fullscreen')).toBeAttached();
+    await expect(page.getByRole('complementary')).toContainText('transaction.timeout.ms expired');
+    await ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ }).click();
+    await expect(ui.inspector).toContainText('ABORT');
     await page.keyboard.press('Escape');
     await expect(ui.inspector).toBeHidden();
-  }
+    await page.context().grantPermissions(['clipboard-write']);
+    await ui.button('Copy image').click();
+    await expect(page.getByText('The image was copied.')).toBeVisible();
+
+    await ui.improvise('Start over');
+    await expect(presenter.main.getByRole('figure')).toContainText('demo-order-service-2');
+    await page.keyboard.press('Escape');
+    await expect(presenter.main).toBeHidden();
+  });
+
+  test('shows the answers of the quiz only in a run that asked its question', async ({ page, lab }) => {
+    const { ui, presenter } = await openLab(page, lab.url);
+    await presenter.open();
+    for (const name of PATHS.pause.slice(0, 2)) await ui.step(name).click();
+    await expect(presenter.headline).toContainText('A is paused');
+    await ui.improvise('Skip to the timeout');
+    await ui.step('Resume A').click();
+    await ui.step('Let A send').click();
+    await expect(ui.step('Inspect the rejection')).toBeEnabled();
+    await expect(presenter.main.getByRole('button', { name: /Append the batch/ })).toHaveCount(0);
+  });
+
+  test('keeps Details off a sandbox that has no room beside it', async ({ page, lab }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const { ui, presenter } = await openLab(page, lab.url);
+    await ui.openSandbox();
+    await (await ui.addProducer()).press('Send');
+    await ui.button('Add consumer').click();
+    await presenter.open();
+    await ui.button('Details').click();
+    const details = presenter.main.getByLabel('Details', { exact: true });
+    for (const _ of ['with controls', 'without']) {
+      await expect(async () => {
+        const [panel, broker] = [
+          await details.boundingBox(),
+          await presenter.main.locator('.broker').boundingBox(),
+        ];
+        expect(panel?.y).toBeGreaterThanOrEqual((broker?.y ?? Infinity) + (broker?.height ?? 0));
+      }).toPass({ timeout: 30_000 });
+      await ui.button('Controls').click();
+    }
+  });
+
+  test('Space advances again after a control was used or left with the keyboard', async ({ page, lab }) => {
+    const { ui, presenter } = await openLab(page, lab.url);
+    const { keyboard } = page;
+    const more = presenter.main.getByRole('button', { name: 'More actions' });
+    const menu = page.getByLabel('More actions', { exact: true });
+    const [first = '', second = '', third = '', fourth = ''] = PATHS.pause;
+    const advance = async (key: string, next: string) => {
+      await keyboard.press(key);
+      await expect(ui.step(next)).toBeEnabled();
+      await expect(menu).toBeHidden();
+    };
+    await presenter.open();
+    await advance('Space', second);
+    await INPUTS.keyboard(more);
+    await expect(menu.locator('button:focus')).toBeVisible();
+    await keyboard.press('Space');
+    await expect(menu, 'Space works in a menu that has just opened').toBeHidden();
+    await INPUTS.keyboard(more);
+    await INPUTS.keyboard(menu.getByRole('button', { name: 'Start over' }));
+    await expect(presenter.main.getByRole('figure')).toContainText('demo-order-service-2');
+    await expect(ui.step(first)).toBeEnabled();
+    await expect(more).toBeFocused();
+    await advance('Space', second);
+
+    await keyboard.press('Tab');
+    await expect(presenter.main.getByRole('button', { name: 'Details' })).toBeFocused();
+    await keyboard.press('Space');
+    await expect(page.getByRole('complementary')).toBeVisible();
+    await advance('Space', third);
+
+    await keyboard.press('Shift+Tab');
+    await expect(more).toBeFocused();
+    await advance('ArrowLeft', 'Forward to step 2');
+    await advance('Space', third);
+    await advance('Space', fourth);
+  });
+
+  test('keeps a selected record in its place, and uncovered', async ({ page, lab }) => {
+    const { ui, presenter } = await openLab(page, lab.url);
+    await presenter.open();
+    await ui.playDemo();
+    await expect(ui.inspector).toBeVisible();
+    await page.keyboard.press('Escape');
+    await presenter.expectLegibleSlide();
+    const cells = ui.lane('demo-orders-0').getByRole('gridcell');
+    for (const cell of [cells.first(), cells.last()]) {
+      const box = await cell.boundingBox();
+      await cell.click();
+      await expect(ui.inspector).toBeVisible();
+      await cell.click({ trial: true });
+      expect(await cell.boundingBox()).toEqual(box);
+      await page.keyboard.press('Escape');
+      await expect(ui.inspector).toBeHidden();
+    }
+  });
 });
 
 test('every step of a replay is legible from the back row', { tag: '@full' }, async ({ page, lab }) => {

@@ -28,7 +28,7 @@ const HANDOUTS = [
   { run: null, topic: 'receipts', title: 'Kill after the decision', headline: /decided to commit/ },
 ];
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 768 }, allowsFullScreen: true });
 
 /** Steps through a replay page and returns its headlines. */
 async function readHeadlines(page: Page, path: string): Promise<readonly string[]> {
