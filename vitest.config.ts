@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { highlightCode } from './build/lib/highlight-code.mjs';
+import { ROOT } from './test/support/system/files.ts';
 import { WORKER_COUNT } from './test/support/system/workers.ts';
 
 /** The files that `npm test` leaves out, by project. CONTRIBUTING.md explains the tiers. */
@@ -8,6 +9,9 @@ const OTHER_PROJECTS = {
   full: 'test/**/*.full.test.ts',
   tidy: 'test/tidy/*.test.ts',
 };
+
+/** Node loads `core` itself, and runs it faster than Vitest's module runner does. Watch mode would miss its changes. */
+const NATIVE_MODULES = process.env['TEST_TIER'] ? [new RegExp(`^${RegExp.escape(ROOT)}/core/`, 'i')] : [];
 
 export default defineConfig({
   plugins: [highlightCode()],
@@ -20,6 +24,7 @@ export default defineConfig({
     setupFiles: ['test/support/strict-messages.ts'],
     // Keeps the transformed sources between runs.
     fsModuleCache: true,
+    server: { deps: { external: NATIVE_MODULES } },
     // These limits only end a test that hangs. Speed is measured in test/bench.
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -7,8 +7,9 @@
  *   npm run test:full -- e2e --shard=1/2       only the named phases, or a part of each
  */
 import { availableParallelism } from 'node:os';
+import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { installIfNeeded, requireNode } from './lib/install.mjs';
+import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
 import { requireVite } from './lib/native-tools.mjs';
 import { resolveTool, runCheck, runPlaywright, runVitest } from './lib/test-runners.mjs';
 import { formatSummary, formatTimes } from './lib/test-summary.mjs';
@@ -90,6 +91,8 @@ delete process.env.NODE_ENV;
 process.env.TEST_TIER = tier;
 await installIfNeeded();
 await requireVite();
+// The tests start the same programs hundreds of times.
+process.env.NODE_COMPILE_CACHE = path.join(ROOT, 'node_modules/.cache/compiled');
 
 const results = [];
 const phases = [];

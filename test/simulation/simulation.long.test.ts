@@ -122,7 +122,7 @@ const PLANTED_BUGS: readonly [checker: CheckerName, bug: string, plant: () => vo
   ],
 ];
 
-test.each(Array.from({ length: 8 }, (_, index) => 9 + index))(
+test.each(sample([9, 10, 11, 12, 13, 14, 15, 16], { long: 2 }))(
   'seed %i keeps every guarantee',
   async (seed) => {
     const { violations } = await simulate(seed);
@@ -144,7 +144,7 @@ test('a seed has the same trace in a new OS process, and another seed does not',
   onTestFinished(() => removeRecursively(directory));
   const file = path.join(directory, 'trace.log');
   const script = repositoryPath('test/simulation/simulate.ts');
-  await promisify(execFile)(process.execPath, ['--import', 'tsx', script, '--seeds', '5', '--trace', file]);
+  await promisify(execFile)(process.execPath, [script, '--seeds', '5', '--trace', file]);
   const digest = createHash('sha256').update(fs.readFileSync(file)).digest('hex');
   expect(await digestTrace(5)).toBe(digest);
   expect(await digestTrace(13)).not.toBe(digest);

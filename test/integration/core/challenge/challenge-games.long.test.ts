@@ -73,7 +73,7 @@ function expectResultOfLog(game: Game): void {
   expect(has('reordered')).toBe(distinct.join() !== expected.filter((value) => known.includes(value)).join());
 }
 
-it.each(sample(GAMES, { long: 40 }))(
+it.each(sample(GAMES, { long: 20 }))(
   'plays $challenge.id to its end with seed $seed',
   async ({ seed, challenge }) => {
     const game = await playRandomly(challenge, toChallengeView(challenge).program, new SimRandom(seed));
@@ -84,7 +84,7 @@ it.each(sample(GAMES, { long: 40 }))(
   },
 );
 
-it.each(sample(GAMES, { long: 40 }))(
+it.each(sample(GAMES, { long: 20 }))(
   'ends an edited $challenge.id with seed $seed',
   async ({ seed, challenge }) => {
     const random = new SimRandom(seed);

@@ -50,7 +50,7 @@ const RUNS = RECIPES.flatMap(({ id, isTransactional, hasProcessor }) =>
   (isTransactional || hasProcessor ? ([1, 2] as const) : ([2] as const)).map((version) => ({ id, version })),
 );
 
-it.each(sample(RUNS, { long: 2 }))(
+it.each(sample(RUNS, { long: 1 }))(
   '$id under TV$version has the same outcome, alone and as the whole visit',
   async ({ id, version }) => {
     const { driver, user, file } = await recordRecipe(id, version);

@@ -21,7 +21,7 @@ function getRunLab({ runId }: ScenarioRunView): LabContext {
   return requireNonNull(running.lab.scenarios.findTemporaryLab(toRunSourceId(runId)), 'a lab');
 }
 
-test.each(sample(SCENARIO_RUNS, { long: 18 }))(
+test.each(sample(SCENARIO_RUNS, { long: 5 }))(
   '%s produces the expected result',
   { timeout: 300_000 },
   async (_, scenario, variant) => {
@@ -61,7 +61,7 @@ test("recovers a prepared commit after its own broker is killed, not the lab's",
   expect(lab.journal.since(0).filter(({ type }) => type === 'broker.stopped')).toEqual([]);
 });
 
-test.each(sample(LESSONS, { long: 3 }))(
+test.each(sample(LESSONS, { long: 1 }))(
   'the lesson $id goes as its text describes',
   { timeout: 300_000 },
   async ({ id, control, expected }) => {

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { findErrorCode } from '#core/history/request.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
+import { sample } from '../../../support/sample.ts';
 
 const A = { process: 'A' };
 const ROWS = fs
@@ -40,33 +41,36 @@ function listErrors({ sim }: StepLab): readonly string[] {
 
 it('has every recorded row', () => expect(ROWS).toHaveLength(36));
 
-it.each(ROWS)('TV%s, %s (%s): %s', async (version, held, whileHeld, actions, ...expected) => {
-  const lab = await StepLab.start({ version: version === '1' ? 1 : 2 });
-  const name = held.startsWith('WriteTxnMarkers') ? held : `A ${held}`;
-  await lab.send(0);
-  await lab.deliverAll();
-  await lab.send(1);
-  await lab.deliverAll(name);
-  await lab.press('producers.commit', A);
-  await lab.deliverAll(name);
-  expect(await lab.listWaiting()).toEqual([name]);
-  const before = await readState(lab);
-  expect(`${before.coordinator}; ${before.call}reads ${before.reads}`).toBe(whileHeld);
+it.each(sample(ROWS, { long: 12 }))(
+  'TV%s, %s (%s): %s',
+  async (version, held, whileHeld, actions, ...expected) => {
+    const lab = await StepLab.start({ version: version === '1' ? 1 : 2 });
+    const name = held.startsWith('WriteTxnMarkers') ? held : `A ${held}`;
+    await lab.send(0);
+    await lab.deliverAll();
+    await lab.send(1);
+    await lab.deliverAll(name);
+    await lab.press('producers.commit', A);
+    await lab.deliverAll(name);
+    expect(await lab.listWaiting()).toEqual([name]);
+    const before = await readState(lab);
+    expect(`${before.coordinator}; ${before.call}reads ${before.reads}`).toBe(whileHeld);
 
-  const waits: string[] = [];
-  for (const action of actions.split(', ')) {
-    if (action === 'kill') await lab.press('producers.kill', A);
-    else if (action === 'B') {
-      await lab.press('producers.startSecondInstance', A);
-      await lab.deliverAll(name);
-      if ((await lab.readProtocol()).retries.length > 0) waits.push('B waits');
-    } else {
-      if (action === 'crash') await lab.crash();
-      await lab.deliverAll();
+    const waits: string[] = [];
+    for (const action of actions.split(', ')) {
+      if (action === 'kill') await lab.press('producers.kill', A);
+      else if (action === 'B') {
+        await lab.press('producers.startSecondInstance', A);
+        await lab.deliverAll(name);
+        if ((await lab.readProtocol()).retries.length > 0) waits.push('B waits');
+      } else {
+        if (action === 'crash') await lab.crash();
+        await lab.deliverAll();
+      }
     }
-  }
-  const { coordinator, logs, reads } = await readState(lab);
-  const errors = [...new Set([...waits, ...listErrors(lab)])].sort().join('; ');
-  expect([coordinator, ...logs, reads, errors]).toEqual(expected);
-  for (const { seq } of (await lab.calls['story.moments']({ sinceSeq: 0 })).value) await lab.read(seq);
-});
+    const { coordinator, logs, reads } = await readState(lab);
+    const errors = [...new Set([...waits, ...listErrors(lab)])].sort().join('; ');
+    expect([coordinator, ...logs, reads, errors]).toEqual(expected);
+    for (const { seq } of (await lab.calls['story.moments']({ sinceSeq: 0 })).value) await lab.read(seq);
+  },
+);

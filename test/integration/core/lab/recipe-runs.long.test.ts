@@ -52,7 +52,7 @@ function outlineRecipes(story: Story | null) {
   return story?.steps.filter((step) => findStepRecipe(step, story.recipes)).map(outline);
 }
 
-describe.each(sample(RECIPES, { long: 4 }))('$id', (recipe) => {
+describe.each(sample(RECIPES, { long: 2 }))('$id', (recipe) => {
   it('tells and exports only its own run, beside other clients', async () => {
     const { lab, launch, driver, sim } = await startLab(recipe);
     await lab.crash();

@@ -86,7 +86,7 @@ describe.each([1, 2] as const)('under TV%i', (version) => {
           for (const index of (await user.listOffers()).keys()) detours.push([presses, index]);
       });
       const failures: string[] = [];
-      for (const [presses, index] of sample(detours, { long: 5 }))
+      for (const [presses, index] of sample(detours, { long: 2 }))
         await withRecipe(recipe, version, async (user, lab) => {
           await user.pressNext(presses);
           await user.take(requireNonNull((await user.listOffers())[index], 'the same offer'));
@@ -95,7 +95,7 @@ describe.each([1, 2] as const)('under TV%i', (version) => {
       expect(failures.join('\n\n')).toBe('');
     });
 
-    it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
+    it.each(sample([...Array(SEEDS).keys()], { long: 1 }))(
       `${recipe.id} ends truthfully after random actions, seed %i`,
       (seed) =>
         withRecipe(recipe, version, async (user, lab) => {

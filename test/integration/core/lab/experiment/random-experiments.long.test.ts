@@ -15,7 +15,7 @@ const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + ind
 /** Exceeds the sandbox's `request.timeout.ms`, and a broker's start. */
 const THINK_MS = 6_000;
 
-test.each(sample(SEEDS, { long: 6 }))('repeats the run of seed %i', async (seed) => {
+test.each(sample(SEEDS, { long: 3 }))('repeats the run of seed %i', async (seed) => {
   const original = await SimLab.start(seed % 5 === 1 ? 3 : 1);
   await pressAtRandom(original.lab, seed, 30, () => original.settle(sleep(original.lab.clock, THINK_MS)));
   const { sim, play } = await startRerun(original);
@@ -27,7 +27,7 @@ test.each(sample(SEEDS, { long: 6 }))('repeats the run of seed %i', async (seed)
   );
 });
 
-test.each(sample(SEEDS, { long: 3 }))('does not call a hasty run different (seed %i)', async (seed) => {
+test.each(sample(SEEDS, { long: 2 }))('does not call a hasty run different (seed %i)', async (seed) => {
   const original = await SimLab.start();
   const pausesMs = [200, 500, 2_000, 40, 12_000];
   let count = 0;

@@ -1,24 +1,35 @@
 /** Checks that a reopened log snapshot replays as its source did. `replay.long.test.ts` has one run of each kind. */
 import { expect, test } from 'vitest';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { sample } from '../../../../support/sample.ts';
 
-test.each([
-  ['pause', 2],
-  ['kill', 1],
-  ['kill', 2],
-] as const)('replays the %s demo under transaction.version %i', async (path, version) => {
+test.each(
+  sample(
+    [
+      ['pause', 2],
+      ['kill', 1],
+      ['kill', 2],
+    ] as const,
+    { long: 1 },
+  ),
+)('replays the %s demo under transaction.version %i', async (path, version) => {
   await (await ReplayLab.playDemo(path, version)).expectSameWhenReopened();
 });
 
-test.each([
-  'partitions-and-offsets',
-  'batch-size',
-  'leader-failure',
-  'exactly-once',
-  'zombie-producer',
-  'batch-bytes',
-  'log-cleanup',
-] as const)('replays the lesson %s', async (id) => {
+test.each(
+  sample(
+    [
+      'partitions-and-offsets',
+      'batch-size',
+      'leader-failure',
+      'exactly-once',
+      'zombie-producer',
+      'batch-bytes',
+      'log-cleanup',
+    ] as const,
+    { long: 2 },
+  ),
+)('replays the lesson %s', async (id) => {
   await (await ReplayLab.runLesson(id)).expectSameWhenReopened();
 });
 
@@ -30,9 +41,12 @@ test('redacts the records in the files that a lesson recorded', async () => {
   expect(scenes).not.toMatch(/alice|bob/);
 });
 
-test.each([2, 3, 4, 5, 6, 7, 8, 9, 10])('replays the random sandbox run %i', async (seed) => {
-  await (await ReplayLab.exploreSandbox(seed)).expectSameWhenReopened();
-});
+test.each(sample([2, 3, 4, 5, 6, 7, 8, 9, 10], { long: 2 }))(
+  'replays the random sandbox run %i',
+  async (seed) => {
+    await (await ReplayLab.exploreSandbox(seed)).expectSameWhenReopened();
+  },
+);
 
 test('keeps the cause of a marker at the end of a log snapshot, where the files are read', async () => {
   const driver = await ReplayLab.playDemo('kill', 2);

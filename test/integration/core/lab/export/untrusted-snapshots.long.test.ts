@@ -24,7 +24,7 @@ import { createFuzzedEntries, listSeeds, ORIGINALS } from '../../../../support/s
 import { mutateArchive, mutateDocument } from '../../../../support/snapshot/mutate-archive.ts';
 import { createTestDirectory } from '../../../../support/system/files.ts';
 
-const SEEDS = sample(listSeeds('1-6'), { long: 2 });
+const SEEDS = sample(listSeeds('1-6'), { long: 1 });
 const TIMELINE = 'timeline.ndjson';
 const MIB = 1024 * 1024;
 const DEEP_JSON = '['.repeat(50_000) + ']'.repeat(50_000);

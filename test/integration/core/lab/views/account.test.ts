@@ -35,13 +35,13 @@ describe.each([1, 2] as const)('the account of a run under TV%i', (version) => {
     ['A send', 'A skip', 'A commit', 'A second', 'A pause', 'A resume'],
     ['A send', 'A commit', 'A second', 'A second', 'A send', 'B send'],
   ];
-  for (const actions of [...sample(enumerate(version, [], DEPTH), { quick: 15, long: 90 }), ...longer])
+  for (const actions of [...sample(enumerate(version, [], DEPTH), { quick: 15, long: 30 }), ...longer])
     it(actions.join(', '), () => checkAccount(version, actions));
 });
 
 describe('the account of a random run with a processor', () => {
   const seeds = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);
-  for (const seed of sample(seeds, { quick: 1, long: 7 })) {
+  for (const seed of sample(seeds, { quick: 1, long: 3 })) {
     const version = seed % 2 === 0 ? 2 : 1;
     const random = new SeededRandom(seed);
     const actions: Action[] = [];

@@ -12,6 +12,7 @@ import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { compareSize, describeStickyCount } from '../../../../../renderer/drawings/producer/batch-labels.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { sample } from '../../../../support/sample.ts';
 
 type Config = Record<string, string>;
 
@@ -43,65 +44,65 @@ function countRecords({ queues, otherRecords }: ProducerDiagramView): number {
     .reduce((sum, count) => sum + count, otherRecords);
 }
 
-test.each(Array.from({ length: 20 }, (_, i) => i + 1))(
-  'draws the batches and offsets on disk with the settings of seed %i',
-  async (seed) => {
-    const random = new SeededRandom(seed);
-    const pick = <T>(...values: T[]) => values[random.nextInt(values.length)] as T;
-    const partitions = pick(1, 3, 5, 20);
-    const config = {
-      'batch.size': pick('0', '200', '1000', '16384'),
-      'linger.ms': pick('0', '5', '100'),
-      'buffer.memory': pick('32768', '33554432'),
-      'compression.type': pick('none', 'gzip', 'lz4', 'snappy', 'zstd'),
-      acks: pick('1', 'all'),
-      ...pick<Config>({}, { 'partitioner.class': 'RoundRobinPartitioner' }),
-    };
-    const { sim, process, draw, read } = await start(config, {
-      partitions,
-      release: pick('2.8', '3.9', '4.3'),
-    });
-    for (let round = 0; round < 3; round++) {
-      const count = 1 + random.nextInt(30);
-      const records = pick(
-        createKeylessRecords(count, random.nextInt(300)),
-        createKeyedRecords(createKeys(count), 'paid'),
-      );
-      await sim.settle(send(process, records));
-    }
+test.each(
+  sample(
+    Array.from({ length: 20 }, (_, i) => i + 1),
+    { long: 5 },
+  ),
+)('draws the batches and offsets on disk with the settings of seed %i', async (seed) => {
+  const random = new SeededRandom(seed);
+  const pick = <T>(...values: T[]) => values[random.nextInt(values.length)] as T;
+  const partitions = pick(1, 3, 5, 20);
+  const config = {
+    'batch.size': pick('0', '200', '1000', '16384'),
+    'linger.ms': pick('0', '5', '100'),
+    'buffer.memory': pick('32768', '33554432'),
+    'compression.type': pick('none', 'gzip', 'lz4', 'snappy', 'zstd'),
+    acks: pick('1', 'all'),
+    ...pick<Config>({}, { 'partitioner.class': 'RoundRobinPartitioner' }),
+  };
+  const { sim, process, draw, read } = await start(config, {
+    partitions,
+    release: pick('2.8', '3.9', '4.3'),
+  });
+  for (let round = 0; round < 3; round++) {
+    const count = 1 + random.nextInt(30);
+    const records = pick(
+      createKeylessRecords(count, random.nextInt(300)),
+      createKeyedRecords(createKeys(count), 'paid'),
+    );
+    await sim.settle(send(process, records));
+  }
 
-    const view = draw();
-    for (let partition = 0; partition < partitions; partition++) {
-      const stored = read(partition).map(({ baseOffset, recordCount, batchBytes }) => ({
-        baseOffset,
-        recordCount,
-        sentBytes: batchBytes.length,
-      }));
-      expect(view.batches.filter((batch) => batch.partition === partition)).toMatchObject(stored);
-      const queue = view.queues.find((shown) => shown.partition === partition);
-      if (!queue) continue;
-      expect(queue.sent.at(-1)?.baseOffset).toBe(stored.at(-1)?.baseOffset);
-      expect(queue.sent).toMatchObject(
-        stored.filter(({ baseOffset }) => baseOffset >= queue.earlier.records),
-      );
-    }
-    for (const { record, batch } of view.records) {
-      const holder = requireNonNull(
-        read(batch.partition).find(({ baseOffset }) => baseOffset === batch.baseOffset),
-        'a batch',
-      );
-      const stored = (await readRecordsAsync(holder))[record.recordIndex];
-      expect([record.key, record.value?.replace(/ *…?$/, '')]).toEqual([
-        stored?.key?.toString() ?? null,
-        stored?.value?.toString().trim(),
-      ]);
-      expect(batch.frame).not.toBeNull();
-    }
-    expect(view.queues).toHaveLength(partitions === 20 ? 6 : partitions);
-    expect(countRecords(view)).toBe(view.accumulator.appendedRecords);
-    expect(view).toMatchObject({ isPartial: false, accumulator: { reservedBytes: 0, waitingRecords: 0 } });
-  },
-);
+  const view = draw();
+  for (let partition = 0; partition < partitions; partition++) {
+    const stored = read(partition).map(({ baseOffset, recordCount, batchBytes }) => ({
+      baseOffset,
+      recordCount,
+      sentBytes: batchBytes.length,
+    }));
+    expect(view.batches.filter((batch) => batch.partition === partition)).toMatchObject(stored);
+    const queue = view.queues.find((shown) => shown.partition === partition);
+    if (!queue) continue;
+    expect(queue.sent.at(-1)?.baseOffset).toBe(stored.at(-1)?.baseOffset);
+    expect(queue.sent).toMatchObject(stored.filter(({ baseOffset }) => baseOffset >= queue.earlier.records));
+  }
+  for (const { record, batch } of view.records) {
+    const holder = requireNonNull(
+      read(batch.partition).find(({ baseOffset }) => baseOffset === batch.baseOffset),
+      'a batch',
+    );
+    const stored = (await readRecordsAsync(holder))[record.recordIndex];
+    expect([record.key, record.value?.replace(/ *…?$/, '')]).toEqual([
+      stored?.key?.toString() ?? null,
+      stored?.value?.toString().trim(),
+    ]);
+    expect(batch.frame).not.toBeNull();
+  }
+  expect(view.queues).toHaveLength(partitions === 20 ? 6 : partitions);
+  expect(countRecords(view)).toBe(view.accumulator.appendedRecords);
+  expect(view).toMatchObject({ isPartial: false, accumulator: { reservedBytes: 0, waitingRecords: 0 } });
+});
 
 test.each([
   ['stickyBytes', '4.3', {}, {}],

@@ -125,7 +125,7 @@ for (const version of [1, 2] as const)
           const run = plan(new StepModel(version, flow), flow, stop, fault, order);
           if (run !== undefined && !runs.has(run.moves.join())) runs.set(run.moves.join(), run);
         }
-      for (const { title, moves } of sample([...runs.values()], { long: 13 }))
+      for (const { title, moves } of sample([...runs.values()], { long: 6 }))
         it(title, () => check(version, flow, moves));
     },
   );

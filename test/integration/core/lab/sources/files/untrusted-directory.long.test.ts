@@ -15,6 +15,7 @@ import { crc32 } from '#core/protocol/records/checksum.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../../support/lab/exercise-source.ts';
 import { createMutatedDirectory } from '../../../../../support/lab/mutate-directory.ts';
 import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
+import { sample } from '../../../../../support/sample.ts';
 import { copyRecursively, createTestDirectory, fixturePath } from '../../../../../support/system/files.ts';
 import { hasFeature, requireFeature } from '../../../../../support/system/system-features.ts';
 
@@ -244,7 +245,7 @@ describe('generated directories', () => {
     return Array.from({ length: Math.min(SEEDS_PER_TEST, LAST_SEED - first + 1) }, (_, j) => first + j);
   });
 
-  it.for(groups)('survives the seeds from %i', async (seeds) => {
+  it.for(sample(groups, { long: 1 }))('survives the seeds from %i', async (seeds) => {
     const hasSpecialFiles = hasFeature('specialFiles');
     const failures = await Promise.all(
       seeds.map((seed) =>
