@@ -28,7 +28,7 @@ const PHASES = {
   e2e: () => runPlaywright('test/e2e', tier, shard),
   electron: () => runPlaywright('test/electron', tier, shard),
   // Its other tests only draw pictures.
-  screens: () => runPlaywright('test/screens', tier, ['--grep=follows the guide', ...shard]),
+  screens: () => runPlaywright('test/screens', tier, shard, 'follows the guide'),
 };
 
 function exitWithUsage(problem) {

@@ -43,13 +43,15 @@ export function runVitest(projects, options) {
   });
 }
 
-/** Runs the Playwright tests in `folder` up to a tier. A test is tagged `@quick` or `@full`, or else is in the long tier. */
-export function runPlaywright(folder, tier, options) {
-  const filter = {
-    quick: ['--grep=@quick', ...listQuickFiles(folder)],
-    long: ['--grep-invert=@full'],
-    full: [],
-  }[tier];
+/**
+ * Runs the Playwright tests in `folder` up to a tier. A test is in the full tier unless it is tagged `@quick` or `@long`, so that a new
+ * one does not lengthen CI by default.
+ *
+ * @param title A pattern that the titles must also match.
+ */
+export function runPlaywright(folder, tier, options, title = '') {
+  const tags = { quick: '@quick', long: '@(quick|long)', full: '' }[tier];
+  const filter = [`--grep=${title}.*${tags}`, ...(tier === 'quick' ? listQuickFiles(folder) : [])];
   return runWithReport({
     name: folder,
     args: [

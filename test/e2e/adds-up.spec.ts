@@ -64,9 +64,12 @@ async function produce(kafka: Kafka, partitions: number, from: number, until: nu
 
 for (const partitions of [1, 2, 5, 50])
   for (const hasConsumer of [false, true])
-    test(`accounts for 0 to 5,000 records on ${partitions} partitions, ${hasConsumer ? 'with' : 'without'} a consumer`, {
-      tag: partitions === 5 && !hasConsumer ? [] : '@full',
-    }, async ({ page, lab, ui, kafka }) => {
+    test(`accounts for 0 to 5,000 records on ${partitions} partitions, ${hasConsumer ? 'with' : 'without'} a consumer`, async ({
+      page,
+      lab,
+      ui,
+      kafka,
+    }) => {
       const main = page.getByRole('main');
       await lab.call('topics.create', { topic, partitions });
       if (hasConsumer) await ui.button('Add consumer').click();
@@ -97,7 +100,7 @@ for (const partitions of [1, 2, 5, 50])
 
 for (const partitions of [2, 5])
   test(`accounts for a run on ${partitions} partitions that is stepped, presented, replayed and exported`, {
-    tag: partitions === 2 ? [] : '@full',
+    tag: partitions === 2 ? '@long' : [],
   }, async ({ page, lab, ui, kafka }) => {
     const main = page.getByRole('main');
     await lab.call('topics.create', { topic, partitions });
@@ -151,7 +154,7 @@ for (const partitions of [2, 5])
     await expect(main.getByRole('grid')).toHaveCount(Math.min(4, partitions));
   });
 
-test('counts the lanes that are scrolled out of view, and scrolls to them', async ({
+test('counts the lanes that are scrolled out of view, and scrolls to them', { tag: '@long' }, async ({
   page,
   lab,
   ui,
@@ -216,12 +219,7 @@ test('draws the end of a lane after each long transaction that was folded', asyn
   await producer.disconnect();
 });
 
-test('shows both isolation levels again after a consumer has left', { tag: '@full' }, async ({
-  page,
-  lab,
-  ui,
-  kafka,
-}) => {
+test('shows both isolation levels again after a consumer has left', async ({ page, lab, ui, kafka }) => {
   await lab.call('topics.create', { topic, partitions: 1 });
   await expect(ui.lane(`${topic}-0`)).toBeAttached();
   const cards = page.getByRole('region', { name: /^read_(un)?committed$/ });
@@ -233,7 +231,7 @@ test('shows both isolation levels again after a consumer has left', { tag: '@ful
   await expect(cards).toHaveCount(2);
 });
 
-test('opens the topic of the headline after a relaunch', { tag: '@full' }, async ({ lab, ui, kafka }) => {
+test('opens the topic of the headline after a relaunch', async ({ lab, ui, kafka }) => {
   for (const name of ['balances', topic]) await lab.call('topics.create', { topic: name, partitions: 1 });
   const producer = kafka.producer({ ...PRODUCER, transactionalId: 'shop', transactionTimeout: 600_000 });
   await producer.connect();
@@ -263,7 +261,7 @@ test('the inspector counts the rejected writes that it does not list', async ({ 
   await expect(ui.inspector.locator('[data-omitted]')).toHaveText('+ 3 more');
 });
 
-test('the inspector counts a consumer’s earlier records', { tag: '@full' }, async ({ ui, lab, kafka }) => {
+test('the inspector counts a consumer’s earlier records', async ({ ui, lab, kafka }) => {
   await lab.call('topics.create', { topic, partitions: 1 });
   await produce(kafka, 1, 0, 300);
   await ui.button('Add consumer').click();

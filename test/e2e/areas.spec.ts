@@ -12,7 +12,9 @@ async function runClient(page: Page) {
   return createLaggingGroup(bootstrap ?? '');
 }
 
-test('Groups shows members and the composition of the lag, and links to the log', async ({ page }) => {
+test('Groups shows members and the composition of the lag, and links to the log', { tag: '@long' }, async ({
+  page,
+}) => {
   const ui = new LabPage(page);
   await ui.goTo('Groups');
   await expect(page.getByText('No consumer groups yet')).toBeVisible();
@@ -32,7 +34,7 @@ test('Groups shows members and the composition of the lag, and links to the log'
   await expect(ui.inspector).toContainText('paid-2');
 });
 
-test('Requests filters, follows and decodes requests', async ({ page }) => {
+test('Requests filters, follows and decodes requests', { tag: '@long' }, async ({ page }) => {
   const ui = new LabPage(page);
   const rows = (hasText: string) => page.getByRole('main').getByRole('row').filter({ hasText });
   await ui.goTo('Requests');
@@ -82,7 +84,7 @@ test('Requests marks a lost ACK and shows the response that the client missed', 
   await expect(ui.inspector).toContainText(/the client never received it.*baseOffset: 0/s);
 });
 
-test('Escape closes a dialog or a definition and keeps the selection', async ({ page }) => {
+test('Escape closes a dialog or a definition and keeps the selection', { tag: '@long' }, async ({ page }) => {
   const ui = new LabPage(page);
   await runClient(page);
   await ui.goTo('Transactions');

@@ -11,7 +11,7 @@ import { StepControl } from './pages/step-control.ts';
 test.beforeEach(({ page, lab }) => page.goto(lab.url));
 
 for (const [index, { id, attack, fix, wrongFix }] of SOLUTIONS.entries()) {
-  test(`breaks and fixes ${id}`, { tag: index === 0 ? [] : '@full' }, async ({ page }) => {
+  test(`breaks and fixes ${id}`, { tag: index === 0 ? '@long' : [] }, async ({ page }) => {
     const game = new ChallengePage(page, id);
     const { main, challenge } = game;
     await game.open();
@@ -91,10 +91,9 @@ test('plays by keyboard at 200% zoom, undoes a move, and exports the attack with
   await expect(page.getByRole('main')).toContainText('charge-1 is duplicated');
 });
 
-test('keeps unfinished work over a reload, a kill and a reset that keeps the progress', async ({
-  page,
-  lab,
-}) => {
+test('keeps unfinished work over a reload, a kill and a reset that keeps the progress', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const game = new ChallengePage(page, 'lost-ack');
   const { main } = game;
   const noRetries = main
@@ -151,7 +150,9 @@ test('keeps the keyboard focus when the pressed button is disabled or removed', 
   }
 });
 
-test('ignores the second click of a double click on a button that has changed', async ({ page }) => {
+test('ignores the second click of a double click on a button that has changed', { tag: '@long' }, async ({
+  page,
+}) => {
   const game = new ChallengePage(page, 'lost-ack');
   await game.open();
   await game.button('challenge.hint').dblclick();

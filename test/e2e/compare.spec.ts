@@ -18,10 +18,9 @@ const ORDERS = Array.from({ length: 600 }, (_, index) =>
   }),
 );
 
-test('a new user finds the codec that suits a file, and copies the table in six actions', async ({
-  page,
-  lab,
-}) => {
+test('a new user finds the codec that suits a file, and copies the table in six actions', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const tab = page.getByRole('tabpanel', { name: 'Compare' });
   const table = tab.getByRole('table');

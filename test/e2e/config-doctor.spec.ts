@@ -3,10 +3,9 @@ import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('the config doctor reports disabled idempotence, misspelled keys and an invalid producer config', async ({
-  page,
-  lab,
-}) => {
+test('the config doctor reports disabled idempotence, misspelled keys and an invalid producer config', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.goTo('Doctor');
@@ -80,7 +79,10 @@ test('the config doctor checks a consumer config and keeps both inputs when swit
   await expect(properties).toHaveValue(/group\.id=g/);
 });
 
-test('the config doctor hides the previous result if the input cannot be analysed', async ({ page, lab }) => {
+test('the config doctor hides the previous result if the input cannot be analysed', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.goTo('Doctor');

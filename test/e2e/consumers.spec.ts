@@ -40,10 +40,7 @@ test('a killed processor delivers each output once, in at most 10 actions', asyn
   await expectNoViolations(page, 'consumer');
 });
 
-test('a paused processor blocks a consumer until a second instance fences it', { tag: '@full' }, async ({
-  page,
-  lab,
-}) => {
+test('a paused processor blocks a consumer until a second instance fences it', async ({ page, lab }) => {
   const { ui, press, outputs } = await startProcessing(page, lab.url);
   await press('Pause', 'Add consumer');
   await expect(page.getByRole('img', { name: 'committed offset 0, lag 1, waits at LSO 0' })).toBeAttached();

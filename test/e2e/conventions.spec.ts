@@ -16,7 +16,7 @@ async function saveDiagnostics(page: Page): Promise<string> {
   return fs.readFileSync(await (await download).path(), 'utf8');
 }
 
-test('opens the sample from an empty state without modifying it', async ({ page, lab }) => {
+test('opens the sample from an empty state without modifying it', { tag: '@long' }, async ({ page, lab }) => {
   const listFiles = () =>
     ['', ...fs.readdirSync(SAMPLE, { recursive: true, encoding: 'utf8' })].map((name) => [
       name,
@@ -84,10 +84,9 @@ test('Settings shows About and saves diagnostics', async ({ page, lab }) => {
   await expectNoViolations(page, 'About');
 });
 
-test('replaces corrupt settings in localStorage with defaults and keeps them aside', async ({
-  page,
-  lab,
-}) => {
+test('replaces corrupt settings in localStorage with defaults and keeps them aside', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   for (const corrupt of ['{"theme":', '{"language":"xx"}', '{"inspectorWidth":null}']) {
@@ -99,7 +98,10 @@ test('replaces corrupt settings in localStorage with defaults and keeps them asi
   }
 });
 
-test('reports errors in the page and recovers from a failure to render', async ({ context, lab }) => {
+test('reports errors in the page and recovers from a failure to render', { tag: '@long' }, async ({
+  context,
+  lab,
+}) => {
   // The `page` fixture fails on uncaught errors.
   const page = await context.newPage();
   const ui = new LabPage(page);

@@ -93,7 +93,10 @@ test('Inspect opens the topic that was on screen, and Course closes the details'
 test.describe('in a used lab', () => {
   test.use({ isUsed: true });
 
-  test("pause: the zombie's write is rejected, and a rehearsal changes no key", async ({ page, lab }) => {
+  test("pause: the zombie's write is rejected, and a rehearsal changes no key", { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
     const { ui, narration } = await openDemo(page, lab.url);
     await ui.goTo('Demo');
     await pressThrough(ui, 'Space', DEMO_BUTTONS.slice(0, -1));
@@ -158,9 +161,10 @@ test('follows actions outside the script and confirms a protocol switch', async 
   await expect(tv1).toBeChecked();
 });
 
-test('fits 1280x720 and follows a remote, in both languages, under a protocol chosen in the sandbox', {
-  tag: '@full',
-}, async ({ page, lab }) => {
+test('fits 1280x720 and follows a remote, in both languages, under a protocol chosen in the sandbox', async ({
+  page,
+  lab,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const { ui, narration } = await openDemo(page, lab.url);
   await ui.goTo('Sandbox');
@@ -244,10 +248,7 @@ test('a remote runs both paths, one step per press, despite held keys and stray 
   await expect(ui.inspector).toBeHidden();
 });
 
-test('scrolls the screen rather than a strip of the last figure at 200 %', { tag: '@full' }, async ({
-  page,
-  lab,
-}) => {
+test('scrolls the screen rather than a strip of the last figure at 200 %', async ({ page, lab }) => {
   const { ui } = await openDemo(page, lab.url);
   await ui.playDemo();
   await ui.step('Run without fencing').click();

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { repositoryPath } from '../support/system/files.ts';
 import { test } from './browser-fixture.ts';
 
-test('npm run dev serves a styled page that connects to the lab', { tag: '@full' }, async ({ page }) => {
+test('npm run dev serves a styled page that connects to the lab', async ({ page }) => {
   const server = fork(repositoryPath('build/dev.mjs'), {
     execArgv: [],
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],

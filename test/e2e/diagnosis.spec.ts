@@ -96,7 +96,10 @@ test.describe('two findings of one kind', () => {
   });
 });
 
-test('aborts an open transaction after a preview and confirmation', async ({ page, lab }) => {
+test('aborts an open transaction after a preview and confirmation', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   await lab.call('demo.reset', null);
   const ui = new LabPage(page);
   await ui.open(lab.url);
@@ -123,10 +126,9 @@ test('aborts an open transaction after a preview and confirmation', async ({ pag
 test.describe('a single partition', () => {
   test.use({ paths: [path.resolve('test/fixtures/log-dirs/txn-basic/data/orders-0')] });
 
-  test('resumes after a lost connection, reports incomplete checks and follows the source', async ({
-    page,
-    lab,
-  }) => {
+  test('resumes after a lost connection, reports incomplete checks and follows the source', {
+    tag: '@long',
+  }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     let dropsDiagnosis = false;
     await page.routeWebSocket(/./, (socket) => {

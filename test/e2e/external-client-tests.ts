@@ -65,7 +65,10 @@ export function defineExternalClientTests(software: string, connect: Connect): v
     },
   });
 
-  test('a retry after a lost ACK is stored once, at the acknowledged offset', async ({ page, sandbox }) => {
+  test('a retry after a lost ACK is stored once, at the acknowledged offset', { tag: '@long' }, async ({
+    page,
+    sandbox,
+  }) => {
     const producer = await sandbox.start('A', 5_000);
     await expect(sandbox.ui.client('A')).toContainText(software);
     await sandbox.inject('Lose next ACK');

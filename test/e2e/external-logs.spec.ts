@@ -47,7 +47,10 @@ async function openPath(page: Page, file: string): Promise<void> {
   await field.press('Enter');
 }
 
-test('opens and inspects a corrupt .log file without modifying it (INV-16)', async ({ page, lab }) => {
+test('opens and inspects a corrupt .log file without modifying it (INV-16)', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-opened-'));
   const directory = path.join(folder, 'invoices-0');
   copyRecursively(CORRUPT_PARTITION, directory);
@@ -109,7 +112,10 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', asy
   removeRecursively(folder);
 });
 
-test('warns that the export of a whole directory can name deleted topics', async ({ page, lab }) => {
+test('warns that the export of a whole directory can name deleted topics', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, LOG_DIRECTORY);
   await expect(page.getByRole('grid', { name: /^Records of/ })).toBeVisible();
@@ -120,10 +126,9 @@ test('warns that the export of a whole directory can name deleted topics', async
   await expect(dialog.root).not.toContainText('contain the names of deleted topics');
 });
 
-test('opens an Apache Kafka log directory and shows its offset summary and the transaction of a record', async ({
-  page,
-  lab,
-}) => {
+test('opens an Apache Kafka log directory and shows its offset summary and the transaction of a record', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await openPath(page, LOG_DIRECTORY);

@@ -78,7 +78,7 @@ async function showReplayPage(probe: PageProbe, reader: PageProbe, path: string)
 // Animations would only cost processor time.
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 
-test('shows snapshots with extreme values in every view', async ({ context, lab }) => {
+test('shows snapshots with extreme values in every view', { tag: '@long' }, async ({ context, lab }) => {
   test.setTimeout(SEEDS.length * SEED_TIMEOUT_MS);
   const reader = await PageProbe.install(await context.newPage());
   const probe = await PageProbe.install(await context.newPage());
@@ -120,7 +120,7 @@ test('shows snapshots with extreme values in every view', async ({ context, lab 
   expect(rejectedCount).toBeLessThanOrEqual(SEEDS.length * REJECTED_SHARE_MAX);
 });
 
-test('draws the system view of a crowded snapshot', { tag: '@full' }, async ({ page, lab }) => {
+test('draws the system view of a crowded snapshot', async ({ page, lab }) => {
   const probe = await PageProbe.install(page);
   const ui = new LabPage(page);
   await ui.open(lab.url);

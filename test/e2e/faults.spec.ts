@@ -58,7 +58,10 @@ test('adds, applies, releases and clears faults', async ({ page, lab }) => {
   await expect(banner).toBeHidden();
 });
 
-test('keeps every area usable after a crash, and commits after the restart', async ({ page, lab }) => {
+test('keeps every area usable after a crash, and commits after the restart', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();

@@ -86,7 +86,7 @@ async function expectHandout(page: Page, title: string | RegExp, turningPoint?: 
 
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } });
 
-test.describe('the page of', { tag: '@full' }, () => {
+test.describe('the page of', () => {
   test.slow();
 
   test('the demo', async ({ page }) => {

@@ -5,7 +5,10 @@ import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
 test.describe('kafkajs', () => {
-  test('keeps the shown topic when an admin client creates another', async ({ page, lab }) => {
+  test('keeps the shown topic when an admin client creates another', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
@@ -120,7 +123,10 @@ test.describe('kafkajs', () => {
       for (const producer of [await sent, idle]) await producer.disconnect();
     });
 
-  test('shows the requests of a heavy load as a gap, and all of its records', async ({ page, lab }) => {
+  test('shows the requests of a heavy load as a gap, and all of its records', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();

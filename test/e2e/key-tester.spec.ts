@@ -3,7 +3,10 @@ import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { LessonPage } from './pages/lesson-page.ts';
 
-test('the key tester shows the partition that the Java client chooses for a key', async ({ page, lab }) => {
+test('the key tester shows the partition that the Java client chooses for a key', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   const lesson = new LessonPage(page);

@@ -26,7 +26,7 @@ async function readRenderedOffsets(grid: Locator): Promise<readonly number[]> {
   return cells.map(Number);
 }
 
-test('scrolls and jumps through a log of 100,000 records', async ({ page, lab }) => {
+test('scrolls and jumps through a log of 100,000 records', { tag: '@long' }, async ({ page, lab }) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-large-'));
   const { nextOffset, firstTimestamp } = writeLargeSegment(folder, SIZE);
   const ui = new LabPage(page);

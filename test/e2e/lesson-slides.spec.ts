@@ -66,9 +66,7 @@ async function present(
 }
 
 for (const chapter of CHAPTER_IDS)
-  test(`the slides of the chapter ${chapter} are complete and legible`, {
-    tag: chapter === 'fencing' ? [] : '@full',
-  }, async ({ page, lab }) => {
+  test(`the slides of the chapter ${chapter} are complete and legible`, async ({ page, lab }) => {
     test.slow();
     const presenter = new PresenterPage(page);
     await new LabPage(page).open(lab.url);

@@ -96,7 +96,10 @@ test('a page plays its new events once, and its sentence points to them', async 
   await expect(phrase).toHaveClass(/pointed/);
 });
 
-test('the learner makes a zombie in the figure, and sees what fencing prevents', async ({ page, lab }) => {
+test('the learner makes a zombie in the figure, and sees what fencing prevents', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const [lesson, a] = [new LessonPage(page), new ProcessCard(page, 'A')];
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await new LabPage(page).open(lab.url);
@@ -224,10 +227,9 @@ test('the last page saves an example once, and fills in the Verify form for it',
   await expect(page.getByLabel('Working folder')).toHaveValue(testInfo.outputPath('java-processor'));
 });
 
-test('stays on the page that the learner opened while an edited run was in progress', async ({
-  page,
-  lab,
-}) => {
+test('stays on the page that the learner opened while an edited run was in progress', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
   const [socket] = await Promise.all([page.waitForEvent('websocket'), ui.open(lab.url)]);
   await lesson.start('duplicates');
@@ -254,7 +256,7 @@ test('continues after the latest lesson, although a later one is finished', asyn
   await expect(ui.button('Continue: Adding partitions')).toBeVisible();
 });
 
-test('a chapter can be taken with the keyboard alone', { tag: '@full' }, async ({ page, lab }) => {
+test('a chapter can be taken with the keyboard alone', async ({ page, lab }) => {
   const [ui, lesson, { keyboard }] = [new LabPage(page), new LessonPage(page), page];
   await ui.open(lab.url);
   const lessons = LESSONS.filter(({ id }) => CHAPTER_LESSONS.fencing.some((each) => each === id));
@@ -286,7 +288,7 @@ test('a chapter can be taken with the keyboard alone', { tag: '@full' }, async (
   await expect(ui.button('Continue: Let a zombie commit')).toBeVisible();
 });
 
-test('every kind of page passes axe in both themes', { tag: '@full' }, async ({ page, lab }) => {
+test('every kind of page passes axe in both themes', async ({ page, lab }) => {
   test.slow();
   const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
   const check = async (name: string): Promise<void> => {
@@ -352,7 +354,10 @@ test('inspects, presents and exports either of two compared runs', async ({ page
   await expect(page.getByRole('main')).toContainText(/At least once.*Is it always safe/s);
 });
 
-test('checks a claim, cancels a measurement and links to the lesson', async ({ page, lab }) => {
+test('checks a claim, cancels a measurement and links to the lesson', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   const claim = (name: string) => page.getByRole('article', { name });
   await ui.open(lab.url);
@@ -403,7 +408,7 @@ test('search opens a claim, and passes a pasted error to Doctor', async ({ page,
   await expect(page.getByRole('main')).toContainText('A producer has one transaction at a time');
 });
 
-test("shows the results in an earlier version's log snapshot", async ({ page, lab }) => {
+test("shows the results in an earlier version's log snapshot", { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await page
@@ -434,10 +439,7 @@ test('a lesson on files ends in Inspect, on the file that it opened', async ({ p
 test.describe('in a used lab', () => {
   test.use({ isUsed: true });
 
-  test('a summary opens its recipe once, on new topics, and leads back', { tag: '@full' }, async ({
-    page,
-    lab,
-  }) => {
+  test('a summary opens its recipe once, on new topics, and leads back', async ({ page, lab }) => {
     const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
     const listTopics = async () => (await lab.call('topics.list', {})).map(({ name }) => name);
     const listProcesses = async () => (await lab.call('producers.list', {})).value;

@@ -20,9 +20,10 @@ function countVisible(rows: Locator): Promise<number> {
 test.describe('in a used lab', () => {
   test.use({ isUsed: true });
 
-  test('a marker’s bytes are two clicks from the sandbox, and each view has ten rows', {
-    tag: '@full',
-  }, async ({ page, lab }) => {
+  test('a marker’s bytes are two clicks from the sandbox, and each view has ten rows', async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     const rows = page.getByRole('grid', { name: /^Records of / }).getByRole('row', { name: /^\d/ });
     await ui.open(lab.url);
@@ -51,7 +52,7 @@ test.describe('in a used lab', () => {
   });
 });
 
-test('follows a tombstone through compaction and retention', async ({ page, lab }) => {
+test('follows a tombstone through compaction and retention', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const topic = 'members';
   const log = { topic, partition: 0, isConfirmed: true };

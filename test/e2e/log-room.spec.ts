@@ -43,7 +43,7 @@ function listWholeCells(cells: Element[]): string[] {
 for (const { isPresented, ...size } of SCREENS)
   for (const { hasConsumer, first, second, offsetsMin } of RUNS)
     test(`shows a fencing at ${size.width}×${size.height} ${hasConsumer ? 'with' : 'without'} a consumer`, {
-      tag: size.width === 1280 ? [] : '@full',
+      tag: size.width === 1280 && hasConsumer ? '@long' : [],
     }, async ({ page, lab }) => {
       const ui = new LabPage(page);
       const presenter = new PresenterPage(page);

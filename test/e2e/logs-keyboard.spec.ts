@@ -122,7 +122,10 @@ test('navigates into legacy wrapper messages and shows their absolute offsets', 
   await expect(explanation).toContainText('has offset 7: its relative offset 1 plus 6');
 });
 
-test('decodes, summarises and filters records of the internal topics', async ({ page, lab }) => {
+test('decodes, summarises and filters records of the internal topics', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'txn-basic/data'));
@@ -207,7 +210,10 @@ test('the hex view copies one field or all fields with shortcuts and confirms th
   await expect.poll(clipboard).toMatch(/^batchLength = \d+$/);
 });
 
-test('Enter on a row that is still loading focuses its fields once they load', async ({ page, lab }) => {
+test('Enter on a row that is still loading focuses its fields once they load', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const calls = await CallGate.install(page);
   calls.hold('logs.batchBytes');
   await new LabPage(page).open(lab.url);

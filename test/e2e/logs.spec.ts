@@ -3,10 +3,9 @@ import { sendExternally } from '../support/lab/external-client.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('the Logs area shows the records, markers and index entries written by the demo', async ({
-  page,
-  lab,
-}) => {
+test('the Logs area shows the records, markers and index entries written by the demo', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();

@@ -96,7 +96,10 @@ test('a new instance’s request precedes the abort, in a lesson and its page', 
   await expectTakeover();
 });
 
-test('the sandbox draws a record after its message, and its controls do not wait', async ({ page, lab }) => {
+test('the sandbox draws a record after its message, and its controls do not wait', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const [ui, a] = [new LabPage(page), new ProcessCard(page, 'A')];
   await ui.open(lab.url);
   await ui.openSandbox();

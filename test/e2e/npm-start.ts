@@ -12,13 +12,13 @@ type OsPids = Readonly<Record<'npm' | 'launcher' | 'application', number>>;
 
 /** Each way, with the tier that tests it. */
 export const ENDINGS: readonly { title: string; tag: string | []; end(osPids: OsPids): unknown }[] = [
-  { title: 'Ctrl-C', tag: [], end: ({ npm }) => process.kill(-npm, 'SIGINT') },
-  { title: 'the terminal closes', tag: '@full', end: ({ npm }) => process.kill(-npm, 'SIGHUP') },
-  { title: 'npm is killed', tag: '@full', end: ({ npm }) => process.kill(npm, 'SIGKILL') },
-  { title: 'the launcher is killed', tag: [], end: ({ launcher }) => process.kill(launcher, 'SIGKILL') },
+  { title: 'Ctrl-C', tag: '@long', end: ({ npm }) => process.kill(-npm, 'SIGINT') },
+  { title: 'the terminal closes', tag: [], end: ({ npm }) => process.kill(-npm, 'SIGHUP') },
+  { title: 'npm is killed', tag: [], end: ({ npm }) => process.kill(npm, 'SIGKILL') },
+  { title: 'the launcher is killed', tag: '@long', end: ({ launcher }) => process.kill(launcher, 'SIGKILL') },
   {
     title: 'repeated signals to the application',
-    tag: '@full',
+    tag: [],
     end: ({ application }) =>
       expect(() => expect(() => process.kill(application, 'SIGTERM')).toThrow()).toPass({ intervals: [10] }),
   },

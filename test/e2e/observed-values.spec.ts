@@ -75,7 +75,10 @@ test("shows a record's own timestamp, or its batch's under LogAppendTime", async
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 });
 
-test('shows a failed refresh with a retry button, and a lost connection', async ({ page, lab }) => {
+test('shows a failed refresh with a retry button, and a lost connection', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   let isFailing = true;
   await page.routeWebSocket(/./, (socket) => {
     const server = socket.connectToServer();
@@ -140,10 +143,9 @@ test('creates a topic with Enter and opens topics with unusual names from the pa
   await producer.disconnect();
 });
 
-test('shows a new topic before its dialog closes, so that the next producer uses it', async ({
-  page,
-  lab,
-}) => {
+test('shows a new topic before its dialog closes, so that the next producer uses it', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();
@@ -156,7 +158,10 @@ test('shows a new topic before its dialog closes, so that the next producer uses
   expect(await (await textAtClose).jsonValue()).toContain('payments');
 });
 
-test('opens one connection after the socket closes during a reconnect', async ({ page, lab }) => {
+test('opens one connection after the socket closes during a reconnect', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const sockets: WebSocketRoute[] = [];
   await page.clock.install();
   await page.routeWebSocket(/./, (socket) => {

@@ -26,13 +26,7 @@ const TOPIC_NAME = /^[\w.-]+$/;
 /** Short enough for a test to report all of its screens before its own limit. */
 const LAYOUT_TIMEOUT_MS = 15_000;
 /** The other cases run only in the full tier. */
-const LONG_TIER_CASES = [
-  'JSON, a type first as keyless values',
-  'JSON, two fields vary as values of one key',
-  'transactional IDs as keys',
-  `${EQUAL_PREVIEWS} as keyless values`,
-  'topic names as names',
-];
+const LONG_TIER_CASES = [`${EQUAL_PREVIEWS} as keyless values`, 'topic names as names'];
 
 const test = base.extend<{
   ui: LabPage;
@@ -60,7 +54,7 @@ const test = base.extend<{
 
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 
-const toTier = (title: string) => ({ tag: LONG_TIER_CASES.includes(title) ? [] : '@full' });
+const toTier = (title: string) => ({ tag: LONG_TIER_CASES.includes(title) ? '@long' : [] });
 
 /** Retries a check of the visible texts. A failure does not end the test, so that one run reports every screen. */
 async function expectVisible(screen: string, elements: Locator, check: (texts: string[]) => void) {
@@ -276,7 +270,7 @@ test('shows the match of a search beside long names and keys', async ({ page, ui
   }
 });
 
-test('shows the result of a retry on an exported page with three partitions', { tag: '@full' }, async ({
+test('shows the result of a retry on an exported page with three partitions', async ({
   page,
   lab,
   ui,

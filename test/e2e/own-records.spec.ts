@@ -19,10 +19,9 @@ async function paste(field: Locator, text: string): Promise<void> {
   }, text);
 }
 
-test('a pasted list gives the right next order after a second instance, a reload and an edit', async ({
-  page,
-  lab,
-}) => {
+test('a pasted list gives the right next order after a second instance, a reload and an edit', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();

@@ -9,10 +9,9 @@ const DATA = fileURLToPath(new URL('../fixtures/log-dirs/txn-basic/data', import
 
 test.use({ paths: [path.resolve(DATA)], viewport: { width: 1280, height: 800 } });
 
-test('the partition tree shows the current log source, supports the keyboard and returns to the lab on close', async ({
-  page,
-  lab,
-}) => {
+test('the partition tree shows the current log source, supports the keyboard and returns to the lab on close', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   await lab.call('demo.reset', null);
   await page.goto(lab.url);
   const ui = new LabPage(page);

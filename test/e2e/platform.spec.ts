@@ -8,10 +8,9 @@ import { requireFeature } from '../support/system/system-features.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('language, theme and area are restored at another origin, as after a restart on a new port', async ({
-  page,
-  lab,
-}) => {
+test('language, theme and area are restored at another origin, as after a restart on a new port', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   await new LabPage(page).open(lab.url);
   await page.getByRole('button', { name: 'Settings' }).click();
   await page.getByRole('radio', { name: 'Dark' }).click();
@@ -25,7 +24,10 @@ test('language, theme and area are restored at another origin, as after a restar
   await expect(page).toHaveTitle('데모 – Fencepost');
 });
 
-test('shortcuts work with Korean input on a Mac and leave text fields alone', async ({ page, lab }) => {
+test('shortcuts work with Korean input on a Mac and leave text fields alone', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }));
   await new LabPage(page).open(lab.url);
   await expect(page.getByRole('banner')).toContainText('⌘ K');
@@ -41,7 +43,7 @@ test('shortcuts work with Korean input on a Mac and leave text fields alone', as
   expect(isLeftToField).toBe(true);
 });
 
-test('a banner reports a full disk until it is writable again', async ({ page, lab }) => {
+test('a banner reports a full disk until it is writable again', { tag: '@long' }, async ({ page, lab }) => {
   // Unlike file permissions, this device also stops root.
   requireFeature(test, 'fullDevice');
   const ui = new LabPage(page);
@@ -57,7 +59,10 @@ test('a banner reports a full disk until it is writable again', async ({ page, l
   await expect(banner).toBeHidden();
 });
 
-test('works in half of a screen, in high contrast and from the keyboard', async ({ page, lab }) => {
+test('works in half of a screen, in high contrast and from the keyboard', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   await page.setViewportSize({ width: 683, height: 675 });
   await page.emulateMedia({ forcedColors: 'active' });
   const ui = new LabPage(page);

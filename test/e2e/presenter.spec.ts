@@ -41,7 +41,7 @@ async function openLab(page: Page, url: string) {
 
 for (const [path, buttons] of Object.entries(PATHS)) {
   test(`every step of the ${path} path is legible from the back row`, {
-    tag: path === 'pause' ? [] : '@full',
+    tag: path === 'pause' ? '@long' : [],
   }, async ({ page, lab }) => {
     const { ui, presenter } = await openLab(page, lab.url);
     await presenter.open();
@@ -69,7 +69,7 @@ for (const [path, buttons] of Object.entries(PATHS)) {
   });
 }
 
-test('the run without fencing is legible from the back row', { tag: '@full' }, async ({ page, lab }) => {
+test('the run without fencing is legible from the back row', async ({ page, lab }) => {
   const { ui, presenter } = await openLab(page, lab.url);
   await presenter.open();
   await ui.playDemo();
@@ -87,17 +87,19 @@ test('the run without fencing is legible from the back row', { tag: '@full' }, a
 test.describe('in full screen', () => {
   test.use({ allowsFullScreen: true });
 
-  test('is full screen and keeps the display awake until it or full screen is left', async ({
-    page,
-    lab,
-  }) => {
+  test('is full screen and keeps the display awake until it or full screen is left', {
+    tag: '@long',
+  }, async ({ page, lab }) => {
     await page.context().grantPermissions(['screen-wake-lock']);
     const { presenter } = await openLab(page, lab.url);
     await presenter.expectToHoldScreen(() => page.keyboard.press('Escape'));
     await presenter.expectToHoldScreen(() => page.evaluate(() => document.exitFullscreen()));
   });
 
-  test('allows improvising, survives a reload and closes with Esc', async ({ page, lab }) => {
+  test('allows improvising, survives a reload and closes with Esc', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
     const { ui, presenter } = await openLab(page, lab.url);
     await ui.goTo('Logs');
     await ui.button('Present').click();
@@ -237,7 +239,7 @@ test.describe('in full screen', () => {
   });
 });
 
-test('every step of a replay is legible from the back row', { tag: '@full' }, async ({ page, lab }) => {
+test('every step of a replay is legible from the back row', async ({ page, lab }) => {
   const file = test.info().outputPath('fencing-replay.fence');
   const { ui, presenter } = await openLab(page, lab.url);
   await ui.playDemo();
@@ -253,10 +255,7 @@ test('every step of a replay is legible from the back row', { tag: '@full' }, as
 });
 
 for (const partitions of [1, 2])
-  test(`shows ten offsets on ${partitions} partitions without scrolling`, { tag: '@full' }, async ({
-    page,
-    lab,
-  }) => {
+  test(`shows ten offsets on ${partitions} partitions without scrolling`, async ({ page, lab }) => {
     const { ui, presenter } = await openLab(page, lab.url);
     await ui.openSandbox();
     await lab.call('topics.create', { topic: 'payments', partitions });

@@ -39,7 +39,7 @@ test("the sandbox's producer diagram has a table", async ({ page, lab }) => {
   await expect(diagram.getByRole('row', { name: /offset 0/ })).toBeVisible();
 });
 
-test('the producer diagram shows or counts every record', async ({ page, lab }) => {
+test('the producer diagram shows or counts every record', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();

@@ -29,12 +29,9 @@ const test = base.extend<{ ui: LabPage; recipe: RecipePage; gate: CallGate }>({
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('keeps Back, Next and Send to the recipe, beside a busy producer and with an edited value', async ({
-  page,
-  lab,
-  ui,
-  recipe,
-}) => {
+test('keeps Back, Next and Send to the recipe, beside a busy producer and with an edited value', {
+  tag: '@long',
+}, async ({ page, lab, ui, recipe }) => {
   const presenter = new PresenterPage(page);
   await lab.call('producers.start', { ...BUSY, transactionalId: 'busy' });
   await recipe.choose('Fence a zombie');
@@ -86,13 +83,7 @@ test('follows other clients after a recipe, and names the producer that is still
 });
 
 for (const { id } of RECIPES)
-  test(`repeats ${id} by Again, and after a stepped recipe`, { tag: '@full' }, async ({
-    page,
-    lab,
-    ui,
-    recipe,
-    gate,
-  }) => {
+  test(`repeats ${id} by Again, and after a stepped recipe`, async ({ page, lab, ui, recipe, gate }) => {
     test.slow();
     const presenter = new PresenterPage(page);
     const follow = async () => {
@@ -140,12 +131,7 @@ for (const { id } of RECIPES)
     await expect(presenter.headline).toHaveText(headline);
   });
 
-test('turns off what a recipe turned on when it is left', { tag: '@full' }, async ({
-  page,
-  lab,
-  ui,
-  recipe,
-}) => {
+test('turns off what a recipe turned on when it is left', async ({ page, lab, ui, recipe }) => {
   test.slow();
   const expectFaults = (rules: readonly object[], isOn: boolean) =>
     expect.poll(() => lab.call('faults.list', {})).toMatchObject({ value: { rules, stepping: { isOn } } });
@@ -172,11 +158,7 @@ test('turns off what a recipe turned on when it is left', { tag: '@full' }, asyn
   }
 });
 
-test('keeps the replication held while the user inspects the log', { tag: '@full' }, async ({
-  lab,
-  ui,
-  recipe,
-}) => {
+test('keeps the replication held while the user inspects the log', async ({ lab, ui, recipe }) => {
   await recipe.choose('Lose an acknowledged record');
   await recipe.expectStatus('running');
   await recipe.press('Hold', 'Send');

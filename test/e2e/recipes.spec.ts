@@ -29,11 +29,9 @@ const test = base.extend<{ ui: LabPage; recipe: RecipePage }>({
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('leads to a late write by one dark button, and on to its marker and its export', async ({
-  page,
-  ui,
-  recipe,
-}) => {
+test('leads to a late write by one dark button, and on to its marker and its export', {
+  tag: '@long',
+}, async ({ page, ui, recipe }) => {
   await (await ui.addProducer()).press('Send');
   await recipe.choose('Deliver a late write');
   await recipe.press(...TO_TWO_MESSAGES);
@@ -64,12 +62,9 @@ test('leads to a late write by one dark button, and on to its marker and its exp
   await expect(dialog).toContainText('payment-service');
 });
 
-test('performs one step for a double or held press, none when rewound, and reports a miss', async ({
-  page,
-  ui,
-  lab,
-  recipe,
-}) => {
+test('performs one step for a double or held press, none when rewound, and reports a miss', {
+  tag: '@long',
+}, async ({ page, ui, lab, recipe }) => {
   await recipe.choose('Deliver a late write');
   await recipe.hasStep();
   await page.evaluate(() => {
@@ -101,6 +96,7 @@ test('performs one step for a double or held press, none when rewound, and repor
 
 base(
   'reports no failure for the pending reload of a slide whose recipe was replaced',
+  { tag: '@long' },
   async ({ page, lab }) => {
     const [gate, ui, recipe] = [await CallGate.install(page), new LabPage(page), new RecipePage(page)];
     await ui.open(lab.url);
@@ -122,9 +118,7 @@ base(
 
 for (const { id } of RECIPES)
   for (const version of [2, 1] as const)
-    test(`presents ${id} under TV${version}`, {
-      tag: id === 'decided' && version === 2 ? [] : '@full',
-    }, async ({ page, lab, recipe }) => {
+    test(`presents ${id} under TV${version}`, async ({ page, lab, recipe }) => {
       const presenter = new PresenterPage(page);
       await lab.call('lab.setTransactionVersion', { transactionVersion: version });
       await page.setViewportSize({ width: 1280, height: 720 });
@@ -142,11 +136,7 @@ for (const { id } of RECIPES)
       await expectNoViolations(page, 'result');
     });
 
-test('presents the other recipes on the three brokers of the failover', { tag: '@full' }, async ({
-  page,
-  lab,
-  recipe,
-}) => {
+test('presents the other recipes on the three brokers of the failover', async ({ page, lab, recipe }) => {
   test.slow();
   const presenter = new PresenterPage(page);
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -166,7 +156,7 @@ for (const [id, ...slides] of [
   ['lso', /blocked by A’s transaction.*0 records.*read_uncommitted.*3 records/s, /no longer blocked.*LSO 4/s],
   ['processor', /Read again from.*offset not committed/s, /Input offset committed.*1 record.*2 records/s],
 ] as const)
-  test(`draws the cause and the result of ${id}`, { tag: '@full' }, async ({ page, recipe }) => {
+  test(`draws the cause and the result of ${id}`, async ({ page, recipe }) => {
     const presenter = new PresenterPage(page);
     const figure = presenter.main.getByRole('figure');
     await presenter.open();
@@ -218,7 +208,7 @@ test('draws the arrow of the headline on a slide, with and without Controls', as
 
 // The options of an expanded card scroll.
 for (const { id } of RECIPES.filter(({ expandsCard }) => !expandsCard))
-  test(`presents ${id} with Controls open`, { tag: '@full' }, async ({ page, ui, recipe }) => {
+  test(`presents ${id} with Controls open`, async ({ page, ui, recipe }) => {
     const presenter = new PresenterPage(page);
     await page.setViewportSize({ width: 1280, height: 720 });
     await presenter.open();
@@ -228,7 +218,7 @@ for (const { id } of RECIPES.filter(({ expandsCard }) => !expandsCard))
     await recipe.finish(() => presenter.expectLegibleSlide(CONTROLS_TEXT_SIZE_MIN));
   });
 
-test('repeats a late EndTxn under the other version', { tag: '@full' }, async ({ ui, recipe }) => {
+test('repeats a late EndTxn under the other version', async ({ ui, recipe }) => {
   await recipe.choose('Deliver a late EndTxn');
   await recipe.finish();
   await expect(ui.status).toContainText('rejected the delayed EndTxn');

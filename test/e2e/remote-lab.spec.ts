@@ -5,7 +5,10 @@ import { LabPage } from './pages/lab-page.ts';
 import { RecipePage } from './pages/recipe-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-test('runs the demo and the sandbox on a remote cluster once writing is enabled', async ({ page, lab }) => {
+test('runs the demo and the sandbox on a remote cluster once writing is enabled', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   const dialog = page.getByRole('dialog');
   await ui.open(lab.url);
@@ -52,10 +55,7 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   await expect(ui.button('Roll segment')).toHaveCount(0);
 });
 
-test('runs the recipes that need no built-in broker on a remote cluster', { tag: '@full' }, async ({
-  page,
-  lab,
-}) => {
+test('runs the recipes that need no built-in broker on a remote cluster', async ({ page, lab }) => {
   const [ui, recipe] = [new LabPage(page), new RecipePage(page)];
   await ui.open(lab.url);
   await new SourceMenu(page).connectToLabBroker();

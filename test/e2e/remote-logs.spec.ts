@@ -6,7 +6,7 @@ import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-test('browses and exports the logs of a remote cluster', async ({ page, lab }) => {
+test('browses and exports the logs of a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();
@@ -32,7 +32,7 @@ test('browses and exports the logs of a remote cluster', async ({ page, lab }) =
   await expect(page.getByText(/no transaction ended while/)).toBeVisible();
 });
 
-test('follows what another application does on a remote cluster', { tag: '@full' }, async ({ page, lab }) => {
+test('follows what another application does on a remote cluster', async ({ page, lab }) => {
   await lab.call('demo.reset', null);
   const ui = new LabPage(page);
   await ui.open(lab.url);
@@ -76,9 +76,10 @@ test('follows what another application does on a remote cluster', { tag: '@full'
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 });
 
-test('updates the export contents when a topic is replaced by one with as many partitions', {
-  tag: '@full',
-}, async ({ page, lab }) => {
+test('updates the export contents when a topic is replaced by one with as many partitions', async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   const kafka = new kafkajs.Kafka({

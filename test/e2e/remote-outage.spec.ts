@@ -61,9 +61,11 @@ async function writeOrders(bootstrap: string): Promise<void> {
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 }
 
-test('names the partitions that a search skipped, and shows their records once they are back', {
-  tag: '@full',
-}, async ({ page, lab, cluster }) => {
+test('names the partitions that a search skipped, and shows their records once they are back', async ({
+  page,
+  lab,
+  cluster,
+}) => {
   const ui = new LabPage(page);
   const dialog = page.getByRole('dialog');
   const offline = page.getByText('This partition has no reachable leader');
@@ -103,11 +105,7 @@ test('names the partitions that a search skipped, and shows their records once t
   });
 });
 
-test('discards the diagnosis when an outage begins or ends', { tag: '@full' }, async ({
-  page,
-  lab,
-  cluster,
-}) => {
+test('discards the diagnosis when an outage begins or ends', async ({ page, lab, cluster }) => {
   const ui = new LabPage(page);
   const ruledOut = page.locator('dt:has-text("Problems ruled out") + dd', { hasText: 'Offline partition' });
   const banner = page.getByRole('status').filter({ hasText: 'Some values may be out of date' });
@@ -132,9 +130,11 @@ test('discards the diagnosis when an outage begins or ends', { tag: '@full' }, a
 });
 
 for (const ending of ['the user skips it', 'the cluster goes down'])
-  test(`shows the cleanup of an unresponsive cluster until ${ending}, and names what remains`, {
-    tag: '@full',
-  }, async ({ page, lab, cluster }) => {
+  test(`shows the cleanup of an unresponsive cluster until ${ending}, and names what remains`, async ({
+    page,
+    lab,
+    cluster,
+  }) => {
     const ui = new LabPage(page);
     const sources = new SourceMenu(page);
     await ui.open(lab.url);

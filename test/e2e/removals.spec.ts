@@ -5,7 +5,10 @@ import { EXTERNAL_APP } from '../support/lab/lab-user.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('names a truncated partition and later removals, and shows the size on disk', async ({ page, lab }) => {
+test('names a truncated partition and later removals, and shows the size on disk', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const first = `${EXTERNAL_APP.topic}-0`;
   await lab.user.runExternalApp();
   await lab.quit();

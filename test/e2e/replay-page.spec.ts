@@ -86,7 +86,7 @@ test('replays the demo', { tag: '@quick' }, async ({ page }) => {
   await expect(details).toContainText('This record’s transaction is open');
 });
 
-test('opens the terms and the list of steps by keyboard', async ({ page }) => {
+test('opens the terms and the list of steps by keyboard', { tag: '@long' }, async ({ page }) => {
   const control = new StepControl(page);
   const terms = page.getByRole('button', { name: 'Terms' });
   await open(page, 'demo.html');
@@ -109,7 +109,7 @@ test('opens the terms and the list of steps by keyboard', async ({ page }) => {
 test.describe('on a Korean phone in dark mode', () => {
   test.use({ viewport: { width: 390, height: 844 }, locale: 'ko-KR', colorScheme: 'dark', hasTouch: true });
 
-  test('fits the screen and switches its language and theme', async ({ page }) => {
+  test('fits the screen and switches its language and theme', { tag: '@long' }, async ({ page }) => {
     await open(page, 'demo.html');
     const next = page.getByRole('button', { name: '다음' });
     await next.tap();
@@ -140,7 +140,7 @@ test.describe('on a Korean phone in dark mode', () => {
   });
 });
 
-test('shows every received order of the run without fencing', async ({ page }) => {
+test('shows every received order of the run without fencing', { tag: '@long' }, async ({ page }) => {
   await run('demo', '--without-fencing', '--out', inFolder('compared.html'));
   await open(page, 'compared.html');
   await new StepControl(page).show(-1);
@@ -149,7 +149,7 @@ test('shows every received order of the run without fencing', async ({ page }) =
   await expect(orders.last()).toBeInViewport({ ratio: 0.99 });
 });
 
-test('shows markup as text, also in a sandboxed frame', async ({ page }) => {
+test('shows markup as text, also in a sandboxed frame', { tag: '@long' }, async ({ page }) => {
   const replay = readReplayPage(inFolder('demo.html'));
   const notes = [{ text: '', seq: Number.MAX_SAFE_INTEGER }];
   const addMarkup = (key: string, value: unknown): unknown => {
@@ -194,7 +194,7 @@ test('shows markup as text, also in a sandboxed frame', async ({ page }) => {
   });
 });
 
-test('shows the partitions of a log directory, which has no history', async ({ page }) => {
+test('shows the partitions of a log directory, which has no history', { tag: '@long' }, async ({ page }) => {
   const out = await run(
     'export',
     getFixture('log-dirs/txn-basic/data'),

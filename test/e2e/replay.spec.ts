@@ -11,7 +11,7 @@ import { StepControl } from './pages/step-control.ts';
 
 const resolve = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
-test('opens a log snapshot on its replay and steps through it', async ({ page, lab }) => {
+test('opens a log snapshot on its replay and steps through it', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const headline = page.getByRole('region', { name: 'Narration' }).getByRole('heading');
   const notes = page.getByRole('list', { name: 'Author’s notes' });
@@ -118,10 +118,9 @@ test('shows ten offsets of a log snapshot without scrolling', async ({ page, lab
   await expect.poll(() => page.locator('main *').evaluateAll(listScrollers)).toEqual([]);
 });
 
-test('presents a demo of version 0.6.0 without hiding its second partition or its first records', async ({
-  page,
-  lab,
-}) => {
+test('presents a demo of version 0.6.0 without hiding its second partition or its first records', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const [ui, presenter] = [new LabPage(page), new PresenterPage(page)];
   await ui.open(lab.url);
   await page.locator('input[type="file"]').setInputFiles(resolve('test/fixtures/snapshots/demo-0.6.0.fence'));
@@ -137,24 +136,31 @@ test('presents a demo of version 0.6.0 without hiding its second partition or it
     });
 });
 
-test('opens a log snapshot without a history on its findings', async ({ page, lab }, testInfo) => {
-  const file = testInfo.outputPath('logs.fence');
-  execFileSync(process.execPath, [
-    resolve('dist/cli.cjs'),
-    'export',
-    resolve('test/fixtures/log-dirs/txn-basic/data'),
-    '--out',
-    file,
-  ]);
-  const ui = new LabPage(page);
-  await ui.open(lab.url);
-  await page.locator('input[type="file"]').setInputFiles(file);
-  await expect(page.getByRole('article').first()).toContainText('orders-2');
-  await ui.goTo('Logs');
-  await expect(page.getByRole('note')).toContainText('orders-2');
-});
+test(
+  'opens a log snapshot without a history on its findings',
+  { tag: '@long' },
+  async ({ page, lab }, testInfo) => {
+    const file = testInfo.outputPath('logs.fence');
+    execFileSync(process.execPath, [
+      resolve('dist/cli.cjs'),
+      'export',
+      resolve('test/fixtures/log-dirs/txn-basic/data'),
+      '--out',
+      file,
+    ]);
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await page.locator('input[type="file"]').setInputFiles(file);
+    await expect(page.getByRole('article').first()).toContainText('orders-2');
+    await ui.goTo('Logs');
+    await expect(page.getByRole('note')).toContainText('orders-2');
+  },
+);
 
-test('keeps an error inside the inspector when it occurs after a response', async ({ context, lab }) => {
+test('keeps an error inside the inspector when it occurs after a response', { tag: '@long' }, async ({
+  context,
+  lab,
+}) => {
   // The `page` fixture fails on uncaught errors.
   const page = await context.newPage();
   const ui = new LabPage(page);

@@ -4,7 +4,10 @@ import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('loses an acknowledged record with acks=1 and keeps it with acks=all', async ({ page, lab }) => {
+test('loses an acknowledged record with acks=1 and keeps it with acks=all', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   const diagram = page.getByRole('figure', { name: 'Replica diagram' });
   const dialog = page.getByRole('dialog');
@@ -85,9 +88,10 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', asyn
 test.describe('on three brokers', () => {
   test.use({ brokerCount: 3, viewport: { width: 1366, height: 768 } });
 
-  test('does not truncate labels while the inspector is open, and reports a lost marker', {
-    tag: '@full',
-  }, async ({ page, lab }) => {
+  test('does not truncate labels while the inspector is open, and reports a lost marker', async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     const diagram = page.getByRole('figure', { name: 'Replica diagram' });
     await ui.open(lab.url);

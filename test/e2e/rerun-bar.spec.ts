@@ -86,10 +86,9 @@ test('the bar plays an experiment, keeps a press while it waits, and reports a d
   });
 });
 
-test('a run without one of its sends names no wrong record, and cannot lose its later steps unnoticed', async ({
-  page,
-  lab,
-}) => {
+test('a run without one of its sends names no wrong record, and cannot lose its later steps unnoticed', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const [ui, guide] = [new LabPage(page), new RecipePage(page)];
   const dialog = page.getByRole('dialog');
   const steps = dialog.getByRole('checkbox');
@@ -112,9 +111,10 @@ test('a run without one of its sends names no wrong record, and cannot lose its 
   await expect(dialog.getByRole('region', { name: 'Not repeated' })).toContainText('from step 3 on');
 });
 
-test('the bar reports a new timeout at once, and the last slide follows with the same key', {
-  tag: '@full',
-}, async ({ page, lab }) => {
+test('the bar reports a new timeout at once, and the last slide follows with the same key', async ({
+  page,
+  lab,
+}) => {
   const [ui, guide, presenter] = [new LabPage(page), new RecipePage(page), new PresenterPage(page)];
   await ui.open(lab.url);
   await ui.openSandbox();

@@ -24,10 +24,9 @@ async function playToEnd(page: Page, lab: LabFixture) {
   return readView();
 }
 
-test('runs a saved run again with a changed setting and without a client, and then that run again', async ({
-  page,
-  lab,
-}) => {
+test('runs a saved run again with a changed setting and without a client, and then that run again', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const dialog = findDialog(page);
   const exporting = new ExportDialog(page);
@@ -134,7 +133,7 @@ test('names what it does not repeat, and runs the rest', async ({ page, lab }) =
 test.describe('a log snapshot of an earlier release', () => {
   test.use({ paths: [fileURLToPath(new URL('../fixtures/releases/0.9.0/snapshot.fence', import.meta.url))] });
 
-  test('can be continued from its end, but not run again', async ({ page, lab }) => {
+  test('can be continued from its end, but not run again', { tag: '@long' }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     await page.goto(lab.url);
     await ui.button('Continue in the sandbox').click();

@@ -88,7 +88,7 @@ test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMoti
 
 for (const [name, each] of Object.entries(CASES))
   test(`ends the exported page with both results of ${name}`, {
-    tag: name === 'a zombie' ? [] : '@full',
+    tag: name === 'a zombie' ? '@long' : [],
   }, async ({ page, lab }) => {
     const path = test.info().outputPath('rerun.html');
     await exportRerun(lab, each, path);

@@ -32,7 +32,10 @@ async function stepBackTo(ui: LabPage, moment: RegExp): Promise<void> {
   }
 }
 
-test('shows one earlier instant in every area, and disables commands there', async ({ page, lab }) => {
+test('shows one earlier instant in every area, and disables commands there', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = await commitAndPause(page, lab.url);
   await stepBackTo(ui, /The broker stored a new record from A/);
   await expect(ui.status).toContainText('stored a new record from A');
@@ -66,7 +69,10 @@ test('shows one earlier instant in every area, and disables commands there', asy
   await expect(ui.button('Resume')).toBeEnabled();
 });
 
-test('changes no view until all have loaded, and skips positions that were passed', async ({ page, lab }) => {
+test('changes no view until all have loaded, and skips positions that were passed', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const gate = await CallGate.install(page);
   const ui = await commitAndPause(page, lab.url);
   const start = Number(await ui.slider.getAttribute('min'));

@@ -61,7 +61,10 @@ const test = base.extend<{ ui: CountingPage }>({
 test.use({ viewport: { width: 1366, height: 768 } });
 
 test.describe('from an empty sandbox', () => {
-  test('a lost ACK causes a duplicate, until the producer is made idempotent', async ({ page, ui }) => {
+  test('a lost ACK causes a duplicate, until the producer is made idempotent', { tag: '@long' }, async ({
+    page,
+    ui,
+  }) => {
     await ui.complete('Cause a duplicate', 'Lose next ACK', 'Send');
     await expect(ui.status).toContainText('the broker stored a duplicate');
     await expect(ui.cells()).toHaveCount(2);
@@ -139,7 +142,9 @@ test.describe('from an empty sandbox', () => {
     await expect(ui.client('A')).toContainText('It cannot commit new records');
   });
 
-  test('a killed processor commits its output once, also after an early commit', async ({ ui }) => {
+  test('a killed processor commits its output once, also after an early commit', { tag: '@long' }, async ({
+    ui,
+  }) => {
     await ui.choose('Kill a processor');
     await ui.follow('Send');
     await expect(ui.recipe.next).toContainText('Kill');
@@ -169,9 +174,7 @@ test.describe('from an empty sandbox', () => {
   for (const hasRecipe of [true, false]) {
     const how = hasRecipe ? 'with the recipe' : 'unguided';
 
-    test(`an abort across two segments leads to its .txnindex entry, ${how}`, {
-      tag: hasRecipe ? [] : '@full',
-    }, async ({ ui }) => {
+    test(`an abort across two segments leads to its .txnindex entry, ${how}`, async ({ ui }) => {
       if (hasRecipe) {
         await ui.choose('Abort across two segments');
         await ui.follow('Send', 'Roll segment', 'Send', 'Abort');
@@ -192,9 +195,7 @@ test.describe('from an empty sandbox', () => {
       if (hasRecipe) await ui.recipe.expectStatus('reached');
     });
 
-    test(`a tombstone and compaction remove a key's values, ${how}`, {
-      tag: hasRecipe ? [] : '@full',
-    }, async ({ page, ui }) => {
+    test(`a tombstone and compaction remove a key's values, ${how}`, async ({ page, ui }) => {
       if (hasRecipe) {
         await ui.choose('Compact a key away');
         await ui.follow('Send');
@@ -285,7 +286,7 @@ test.describe('from an empty sandbox', () => {
 
   for (const colorScheme of ['light', 'dark'] as const) {
     test(`a transaction can be run by keyboard, without axe violations in the ${colorScheme} theme`, {
-      tag: colorScheme === 'light' ? [] : '@full',
+      tag: colorScheme === 'light' ? '@long' : [],
     }, async ({ page, ui }) => {
       const activate = async (target: Locator): Promise<void> => {
         await expect(target).toBeEnabled();

@@ -19,10 +19,7 @@ function isAlive(osPid: number): boolean {
 }
 
 test.describe('the sandbox', () => {
-  test('fences a producer that was paused while a second instance took over', { tag: '@full' }, async ({
-    page,
-    lab,
-  }) => {
+  test('fences a producer that was paused while a second instance took over', async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
@@ -84,10 +81,9 @@ test.describe('the sandbox', () => {
     await expect(ui.inspector).toContainText('A fenced its previous instance');
   });
 
-  test('times out the transaction of a removed producer, survives a reload and resets after confirmation', async ({
-    page,
-    lab,
-  }) => {
+  test('times out the transaction of a removed producer, survives a reload and resets after confirmation', {
+    tag: '@long',
+  }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
@@ -171,7 +167,7 @@ test.describe('the sandbox', () => {
     await expect(ui.clients).toHaveCount(0);
   });
 
-  test('validates the settings before a producer is started', async ({ page, lab }) => {
+  test('validates the settings before a producer is started', { tag: '@long' }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();

@@ -13,7 +13,10 @@ import { SourceMenu } from './pages/source-menu.ts';
 import { StepControl } from './pages/step-control.ts';
 import { SEARCH_TIMEOUT_MS } from './pages/verify-page.ts';
 
-test('does not take another file of the same name for the previous run', async ({ page, lab }) => {
+test('does not take another file of the same name for the previous run', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   await lab.user.commitRoutinely(await lab.user.startProducer('own-run'), 1);
   await lab.quit();
   await lab.launch();
@@ -60,10 +63,9 @@ test('continues from the last visit, and starts afresh as on the first launch', 
   expect((await lab.call('snapshots.listSavedRuns', null)).runs).toHaveLength(2);
 });
 
-test('ticks the topics of each place, saves on Enter, and keeps the run until it is deleted', async ({
-  page,
-  lab,
-}) => {
+test('ticks the topics of each place, saves on Enter, and keeps the run until it is deleted', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const [ui, dialog] = [new LabPage(page), new ExportDialog(page)];
   await lab.user.fence(await lab.user.startProducer());
   const file = test.info().outputPath('sandbox.fence');
@@ -129,7 +131,10 @@ test('ticks the topics of each place, saves on Enter, and keeps the run until it
   await expect(new SourceMenu(page).selected('This lab')).toBeVisible();
 });
 
-test('asks before another broker count discards a run that cannot be saved', async ({ page, lab }) => {
+test('asks before another broker count discards a run that cannot be saved', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   const question = page.getByRole('dialog', { name: 'This run could not be saved' });
   for (const name of ['1', '1.unfinished']) mkdirSync(`${lab.dataDirectory}/fencepost-run-${name}.fence.tmp`);
@@ -145,10 +150,9 @@ test('asks before another broker count discards a run that cannot be saved', asy
   await expect(page.getByText('The last steps of the previous run cannot be replayed')).toBeVisible();
 });
 
-test('stores a title once the disk accepts it, and names the run with it after a kill', async ({
-  page,
-  lab,
-}) => {
+test('stores a title once the disk accepts it, and names the run with it after a kill', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const dialog = new ExportDialog(page);
   const obstacle = `${lab.dataDirectory}/fencepost-lab.json.tmp`;

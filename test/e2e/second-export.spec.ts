@@ -143,11 +143,10 @@ const CASES = CHANGES.flatMap((change) =>
   ),
 );
 
-for (const { first, second, change, button } of sample(CASES, { long: 6 }))
-  test(`${first}${button === 'Export' ? ' from the title bar' : ''}, whose topic is ${change}, and then ${second}`, async ({
-    page,
-    lab,
-  }) => {
+for (const { first, second, change, button } of sample(CASES, { long: 3 }))
+  test(`${first}${button === 'Export' ? ' from the title bar' : ''}, whose topic is ${change}, and then ${second}`, {
+    tag: '@long',
+  }, async ({ page, lab }) => {
     const author = new Author(page, lab);
     const { ui, dialog } = author;
     await ui.open(lab.url);
@@ -308,10 +307,9 @@ test('keeps the text that is typed before the ticks change, without replacing an
   await expect(title).toHaveValue('TWO-title');
 });
 
-test('keeps typed text when the dialog is reopened, and when a topic is ticked and unticked again', async ({
-  page,
-  lab,
-}) => {
+test('keeps typed text when the dialog is reopened, and when a topic is ticked and unticked again', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const author = new Author(page, lab);
   const { ui, dialog } = author;
   const title = dialog.root.getByLabel('Title');
@@ -348,10 +346,9 @@ test('keeps typed text when the dialog is reopened, and when a topic is ticked a
   await expect(title).toHaveValue('');
 });
 
-test('does not give a recipe the text that was typed for earlier work and never exported', async ({
-  page,
-  lab,
-}) => {
+test('does not give a recipe the text that was typed for earlier work and never exported', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const author = new Author(page, lab);
   await author.ui.open(lab.url);
   const one = await author.work('hand', 'ONE', 'payments');

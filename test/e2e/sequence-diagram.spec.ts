@@ -4,7 +4,7 @@ import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('draws a lost ACK and a held EndTxn, and opens their marks', async ({ page, lab }) => {
+test('draws a lost ACK and a held EndTxn, and opens their marks', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const diagram = page.getByRole('figure', { name: 'Sequence diagram' });
   const mark = (name: string | RegExp) => diagram.getByRole('button', { name }).last();

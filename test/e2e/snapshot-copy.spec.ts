@@ -40,7 +40,10 @@ const test = base.extend({
   },
 });
 
-test('continues from a snapshot in the sandbox and returns to the lab', async ({ page, lab }) => {
+test('continues from a snapshot in the sandbox and returns to the lab', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   const dialog = page.getByRole('dialog');
   const banner = page.getByRole('region', { name: 'Temporary copy of exercise.fence' });

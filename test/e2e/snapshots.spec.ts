@@ -74,72 +74,73 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   removeRecursively(folder);
 });
 
-test('keeps notes until they are exported, and redacts the records around them', async ({
-  page,
-  lab,
-}, testInfo) => {
-  const file = testInfo.outputPath('notes.fence');
-  const ui = new LabPage(page);
-  const dialog = new ExportDialog(page);
-  const notes = dialog.root.getByRole('region', { name: 'Notes' });
-  const expectNotes = (texts: readonly string[]) =>
-    expect
-      .poll(() =>
-        notes
-          .getByRole('textbox')
-          .evaluateAll((all) => all.map((each) => (each as HTMLTextAreaElement).value)),
-      )
-      .toEqual(texts);
-  await ui.open(lab.url);
-  await ui.step('Start producer A').click();
-  await expect(ui.step('Pause A')).toBeEnabled();
+test(
+  'keeps notes until they are exported, and redacts the records around them',
+  { tag: '@long' },
+  async ({ page, lab }, testInfo) => {
+    const file = testInfo.outputPath('notes.fence');
+    const ui = new LabPage(page);
+    const dialog = new ExportDialog(page);
+    const notes = dialog.root.getByRole('region', { name: 'Notes' });
+    const expectNotes = (texts: readonly string[]) =>
+      expect
+        .poll(() =>
+          notes
+            .getByRole('textbox')
+            .evaluateAll((all) => all.map((each) => (each as HTMLTextAreaElement).value)),
+        )
+        .toEqual(texts);
+    await ui.open(lab.url);
+    await ui.step('Start producer A').click();
+    await expect(ui.step('Pause A')).toBeEnabled();
 
-  await test.step('pin notes to a position and a record, and reload without the browser’s storage', async () => {
-    await ui.addNote('Add a note at this position', 'A is mid-transaction');
-    await ui.goTo('Logs');
-    await page.getByRole('row', { name: /open/ }).first().click();
-    await ui.addNote('Add note', 'Not committed');
-    await expect(ui.inspector).toContainText('Not committed');
-    // Each launch in a browser has a new origin.
-    await page.evaluate(() => localStorage.removeItem('fencepost.window'));
-    await page.reload();
-    await dialog.openExpanded();
-    await expectNotes(['A is mid-transaction', 'Not committed']);
-  });
+    await test.step('pin notes to a position and a record, and reload without the browser’s storage', async () => {
+      await ui.addNote('Add a note at this position', 'A is mid-transaction');
+      await ui.goTo('Logs');
+      await page.getByRole('row', { name: /open/ }).first().click();
+      await ui.addNote('Add note', 'Not committed');
+      await expect(ui.inspector).toContainText('Not committed');
+      // Each launch in a browser has a new origin.
+      await page.evaluate(() => localStorage.removeItem('fencepost.window'));
+      await page.reload();
+      await dialog.openExpanded();
+      await expectNotes(['A is mid-transaction', 'Not committed']);
+    });
 
-  await test.step('edit, delete and restore a note in the dialog', async () => {
-    await notes.getByLabel(/^demo-orders-0, offset/).fill('Still open');
-    await notes.getByRole('button', { name: 'Delete note' }).first().click();
-    await expectNotes(['Still open']);
-    await notes.getByRole('button', { name: 'Undo' }).click();
-    await expectNotes(['A is mid-transaction', 'Still open']);
-  });
+    await test.step('edit, delete and restore a note in the dialog', async () => {
+      await notes.getByLabel(/^demo-orders-0, offset/).fill('Still open');
+      await notes.getByRole('button', { name: 'Delete note' }).first().click();
+      await expectNotes(['Still open']);
+      await notes.getByRole('button', { name: 'Undo' }).click();
+      await expectNotes(['A is mid-transaction', 'Still open']);
+    });
 
-  await test.step('export with redaction', async () => {
-    await dialog.root.getByRole('switch', { name: 'Redact keys' }).click();
-    await expect(dialog.root).toContainText('still contains topic names, client IDs');
-    await expect(dialog.root.getByRole('switch', { name: 'Requests' })).toBeHidden();
-    await expectNoViolations(page, 'export dialog');
-    await (await dialog.download()).saveAs(file);
-    const text = Buffer.concat([...(await readEntries(file)).values()]).toString();
-    expect(text).toContain('Still open');
-    expect(text).not.toMatch(/"o-\d/);
-    await dialog.close();
-  });
+    await test.step('export with redaction', async () => {
+      await dialog.root.getByRole('switch', { name: 'Redact keys' }).click();
+      await expect(dialog.root).toContainText('still contains topic names, client IDs');
+      await expect(dialog.root.getByRole('switch', { name: 'Requests' })).toBeHidden();
+      await expectNoViolations(page, 'export dialog');
+      await (await dialog.download()).saveAs(file);
+      const text = Buffer.concat([...(await readEntries(file)).values()]).toString();
+      expect(text).toContain('Still open');
+      expect(text).not.toMatch(/"o-\d/);
+      await dialog.close();
+    });
 
-  await test.step("the opened file has its own notes, and the lab's unexported ones stay readable", async () => {
-    await page.getByRole('row', { name: /o-2/ }).first().click();
-    await ui.addNote('Add note', 'Written later');
-    await page.locator('input[type="file"]').setInputFiles(file);
-    await expect(page.getByRole('banner')).toContainText('redacted');
-    await dialog.openExpanded();
-    await expectNotes(['A is mid-transaction', 'Still open']);
-    await notes.getByText(/^2 notes of another source/).click();
-    await expect(notes.getByText('Written later')).toBeVisible();
-  });
-});
+    await test.step("the opened file has its own notes, and the lab's unexported ones stay readable", async () => {
+      await page.getByRole('row', { name: /o-2/ }).first().click();
+      await ui.addNote('Add note', 'Written later');
+      await page.locator('input[type="file"]').setInputFiles(file);
+      await expect(page.getByRole('banner')).toContainText('redacted');
+      await dialog.openExpanded();
+      await expectNotes(['A is mid-transaction', 'Still open']);
+      await notes.getByText(/^2 notes of another source/).click();
+      await expect(notes.getByText('Written later')).toBeVisible();
+    });
+  },
+);
 
-test('does not pin the notes of one run of the demo to the next', async ({ page, lab }) => {
+test('does not pin the notes of one run of the demo to the next', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const dialog = new ExportDialog(page);
   const notes = dialog.root.getByRole('region', { name: 'Notes' });
@@ -175,78 +176,79 @@ test('does not pin the notes of one run of the demo to the next', async ({ page,
   await expect(notes.getByRole('textbox')).toHaveCount(0);
 });
 
-test('keeps a note with its record, and the title with its run, when the lab restarts', async ({
-  page,
-  lab,
-}, testInfo) => {
-  const file = testInfo.outputPath('exercise.fence');
-  const ui = new LabPage(page);
-  const dialog = new ExportDialog(page);
-  const notes = dialog.root.getByRole('region', { name: 'Notes' });
-  const selectRecord = () =>
-    ui
-      .lane('orders-0')
-      .getByRole('gridcell', { name: /offset 0/ })
-      .click();
-  const readTime = async () => /\d\d:\d\d\.\d\d/.exec((await ui.inspector.textContent()) ?? '')?.[0];
-  const sendRecord = async () => {
-    const producer = await ui.addProducer({ guarantee: 'Idempotent', topic: 'orders' });
-    for (const name of ['Send', 'Flush']) await producer.press(name);
-  };
-  await ui.open(lab.url);
-  await ui.openSandbox();
-  await sendRecord();
-  await selectRecord();
-  await ui.addNote('Add note', 'Prepared in the evening');
-  await dialog.openExpanded();
-  await dialog.root.getByLabel('Title').fill('Exercise 1');
-  await dialog.close();
-
-  await test.step('offer the note to another cluster, but do not pin it there', async () => {
-    await ui.button('1 broker').click();
-    await ui.button('Restart').click();
-    await expect(ui.button('3 of 3 brokers running')).toBeVisible();
-    await ui.openSandbox();
-    await sendRecord();
-    await dialog.openExpanded();
-    await notes.getByText(/^1 note of another source/).click();
-    await expect(notes.getByRole('button', { name: /^Attach/ })).toBeVisible();
-    await expect(notes.getByRole('textbox')).toHaveCount(0);
-    await dialog.close();
-  });
-
-  await test.step('export it after returning to the first cluster', async () => {
-    await ui.button('3 of 3 brokers running').click();
-    await ui.button('Restart').click();
-    await expect(ui.button('1 broker')).toBeVisible();
-    await ui.openSandbox();
-    await selectRecord();
-    await expect(ui.inspector).toContainText('Prepared in the evening');
-    await sendRecord();
-    await dialog.openExpanded();
-    await expect(dialog.root.getByLabel('Title')).toHaveValue('');
-    expect((await lab.call('snapshots.listSavedRuns', null)).runs.map(({ name }) => name.title)).toEqual([
-      '',
-      'Exercise 1',
-    ]);
-    await dialog.root.getByLabel('Title').fill('Exercise 1');
-    await (await dialog.download()).saveAs(file);
-    expect(String((await readEntries(file)).get('story.json'))).toContain('Prepared in the evening');
-    await dialog.close();
-  });
-
-  await test.step('show the same time for a record in the lab and in the file', async () => {
-    const selectLatest = async () => {
-      await ui
+test(
+  'keeps a note with its record, and the title with its run, when the lab restarts',
+  { tag: '@long' },
+  async ({ page, lab }, testInfo) => {
+    const file = testInfo.outputPath('exercise.fence');
+    const ui = new LabPage(page);
+    const dialog = new ExportDialog(page);
+    const notes = dialog.root.getByRole('region', { name: 'Notes' });
+    const selectRecord = () =>
+      ui
         .lane('orders-0')
-        .getByRole('gridcell', { name: /offset 1/ })
+        .getByRole('gridcell', { name: /offset 0/ })
         .click();
-      await expect.poll(readTime).toBeDefined();
-      return readTime();
+    const readTime = async () => /\d\d:\d\d\.\d\d/.exec((await ui.inspector.textContent()) ?? '')?.[0];
+    const sendRecord = async () => {
+      const producer = await ui.addProducer({ guarantee: 'Idempotent', topic: 'orders' });
+      for (const name of ['Send', 'Flush']) await producer.press(name);
     };
-    const time = await selectLatest();
-    await page.locator('input[type="file"]').setInputFiles(file);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Exercise 1');
-    expect(await selectLatest()).toBe(time);
-  });
-});
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await sendRecord();
+    await selectRecord();
+    await ui.addNote('Add note', 'Prepared in the evening');
+    await dialog.openExpanded();
+    await dialog.root.getByLabel('Title').fill('Exercise 1');
+    await dialog.close();
+
+    await test.step('offer the note to another cluster, but do not pin it there', async () => {
+      await ui.button('1 broker').click();
+      await ui.button('Restart').click();
+      await expect(ui.button('3 of 3 brokers running')).toBeVisible();
+      await ui.openSandbox();
+      await sendRecord();
+      await dialog.openExpanded();
+      await notes.getByText(/^1 note of another source/).click();
+      await expect(notes.getByRole('button', { name: /^Attach/ })).toBeVisible();
+      await expect(notes.getByRole('textbox')).toHaveCount(0);
+      await dialog.close();
+    });
+
+    await test.step('export it after returning to the first cluster', async () => {
+      await ui.button('3 of 3 brokers running').click();
+      await ui.button('Restart').click();
+      await expect(ui.button('1 broker')).toBeVisible();
+      await ui.openSandbox();
+      await selectRecord();
+      await expect(ui.inspector).toContainText('Prepared in the evening');
+      await sendRecord();
+      await dialog.openExpanded();
+      await expect(dialog.root.getByLabel('Title')).toHaveValue('');
+      expect((await lab.call('snapshots.listSavedRuns', null)).runs.map(({ name }) => name.title)).toEqual([
+        '',
+        'Exercise 1',
+      ]);
+      await dialog.root.getByLabel('Title').fill('Exercise 1');
+      await (await dialog.download()).saveAs(file);
+      expect(String((await readEntries(file)).get('story.json'))).toContain('Prepared in the evening');
+      await dialog.close();
+    });
+
+    await test.step('show the same time for a record in the lab and in the file', async () => {
+      const selectLatest = async () => {
+        await ui
+          .lane('orders-0')
+          .getByRole('gridcell', { name: /offset 1/ })
+          .click();
+        await expect.poll(readTime).toBeDefined();
+        return readTime();
+      };
+      const time = await selectLatest();
+      await page.locator('input[type="file"]').setInputFiles(file);
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Exercise 1');
+      expect(await selectLatest()).toBe(time);
+    });
+  },
+);

@@ -10,7 +10,10 @@ import { SourceMenu } from './pages/source-menu.ts';
 
 test.use({ paths: [fileURLToPath(new URL('../fixtures/log-dirs/txn-basic/data', import.meta.url))] });
 
-test('every area follows the selected source, also after a reload', async ({ page, lab }) => {
+test('every area follows the selected source, also after a reload', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const [ui, sources] = [new LabPage(page), new SourceMenu(page)];
   await page.goto(lab.url);
   await expect(sources.selected('data')).toBeVisible();
@@ -78,10 +81,9 @@ test('Course, Demo and Sandbox return to the lab, and the Source menu returns to
   });
 });
 
-test('the connection dialog cancels, reports errors and saves no secret in a browser', async ({
-  page,
-  lab,
-}) => {
+test('the connection dialog cancels, reports errors and saves no secret in a browser', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const sources = new SourceMenu(page);
   await page.goto(lab.url);
   await sources.choose('Close data');

@@ -34,7 +34,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
   const colorScheme = input === 'mouse' ? 'light' : 'dark';
 
   test(`shows a dead producer's late write after 11 actions by ${input}`, {
-    tag: input === 'mouse' ? [] : '@full',
+    tag: input === 'mouse' ? '@long' : [],
   }, async ({ page, ui }) => {
     for (const name of ['Add producer', 'Send']) await press(ui.button(name));
     await expect(ui.status).toContainText('stored a new record');
@@ -55,9 +55,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await expectNoViolations(page, 'rejected');
   });
 
-  test(`shows a dead producer's decided commit after 8 actions by ${input}`, {
-    tag: input === 'keyboard' ? [] : '@full',
-  }, async ({ page, ui }) => {
+  test(`shows a dead producer's decided commit after 8 actions by ${input}`, async ({ page, ui }) => {
     for (const name of ['Add producer', 'Send', 'Send']) await press(ui.button(name));
     await expect(page.getByRole('gridcell', { name: /offset 0, open/ })).toHaveCount(2);
     for (const control of [ui.stepSwitch, ui.button('Commit'), ui.button('Deliver next')])

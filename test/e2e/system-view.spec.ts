@@ -29,9 +29,7 @@ async function watchMessages(page: Page): Promise<() => Promise<string[]>> {
 }
 
 for (const [input, press] of Object.entries(INPUTS)) {
-  test(`shows a kill's ABORT marker after four actions by ${input}`, {
-    tag: input === 'keyboard' ? [] : '@full',
-  }, async ({ page, lab }) => {
+  test(`shows a kill's ABORT marker after four actions by ${input}`, async ({ page, lab }) => {
     const isStill = input === 'keyboard';
     await page.emulateMedia({ reducedMotion: isStill ? 'reduce' : 'no-preference' });
     const { ui, cell, a } = await openSandbox(page, lab.url);
@@ -57,7 +55,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
   });
 
   test(`shows a zombie's rejected write after six actions by ${input}`, {
-    tag: input === 'mouse' ? [] : '@full',
+    tag: input === 'mouse' ? '@long' : [],
   }, async ({ page, lab }) => {
     const { ui, cell, a, b } = await openSandbox(page, lab.url);
     await lab.call('lab.setTransactionVersion', { transactionVersion: input === 'mouse' ? 2 : 1 });
@@ -88,10 +86,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
 test.describe('in a used lab', () => {
   test.use({ isUsed: true });
 
-  test('keeps a pressed button in place, and follows a processor and a group', { tag: '@full' }, async ({
-    page,
-    lab,
-  }) => {
+  test('keeps a pressed button in place, and follows a processor and a group', async ({ page, lab }) => {
     const { ui, a, b } = await openSandbox(page, lab.url);
     await ui.selectClient('A');
     await expect(ui.client('A')).toContainText(/zombie.+older than/s);
@@ -162,7 +157,7 @@ test('draws only the arrows of the latest action', async ({ page, lab }) => {
   await expect.poll(listArrows).toEqual(['Producer B → transaction']);
 });
 
-test('draws an ABORT arrow only for the restart that caused it', { tag: '@full' }, async ({ page, lab }) => {
+test('draws an ABORT arrow only for the restart that caused it', async ({ page, lab }) => {
   const { ui, cell, a } = await openSandbox(page, lab.url);
   const countArrows = async () => (await readConnectors(page)).connectors.length;
   await ui.addProducer();
@@ -178,10 +173,7 @@ test('draws an ABORT arrow only for the restart that caused it', { tag: '@full' 
   }
 });
 
-test('offers the recipe of a late write only while no message waits', { tag: '@full' }, async ({
-  page,
-  lab,
-}) => {
+test('offers the recipe of a late write only while no message waits', async ({ page, lab }) => {
   const { ui, cell, a } = await openSandbox(page, lab.url);
   const link = ui.button('See a late write rejected');
   await ui.addProducer();
@@ -196,10 +188,7 @@ test('offers the recipe of a late write only while no message waits', { tag: '@f
   await expect(link).toBeHidden();
 });
 
-test('hides the arrow of an earlier fetch while a stepped request waits', { tag: '@full' }, async ({
-  page,
-  lab,
-}) => {
+test('hides the arrow of an earlier fetch while a stepped request waits', async ({ page, lab }) => {
   const { ui, a } = await openSandbox(page, lab.url);
   const listTargets = async () => (await readConnectors(page)).connectors.map(({ to }) => to);
   await ui.addProducer();
@@ -215,7 +204,7 @@ test('hides the arrow of an earlier fetch while a stepped request waits', { tag:
   await expect.poll(listTargets).not.toContain('Consumer B');
 });
 
-test('keeps the fenced epoch on a slide without Controls', { tag: '@full' }, async ({ page, lab }) => {
+test('keeps the fenced epoch on a slide without Controls', async ({ page, lab }) => {
   const { ui, cell, a } = await openSandbox(page, lab.url);
   const presenter = new PresenterPage(page);
   await ui.addProducer();
@@ -230,7 +219,7 @@ test('keeps the fenced epoch on a slide without Controls', { tag: '@full' }, asy
   await presenter.expectLegible();
 });
 
-test('keeps a selected record under the pointer', async ({ page, lab }) => {
+test('keeps a selected record under the pointer', { tag: '@long' }, async ({ page, lab }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const { ui, cell, a, b } = await openSandbox(page, lab.url);
   await ui.addProducer();

@@ -42,10 +42,7 @@ async function readHeadlines(page: Page, path: string): Promise<readonly string[
   return headlines;
 }
 
-test('exports the demo and two recipes of a talk after a relaunch', { tag: '@full' }, async ({
-  page,
-  lab,
-}) => {
+test('exports the demo and two recipes of a talk after a relaunch', async ({ page, lab }) => {
   test.slow();
   const ui = new LabPage(page);
   const presenter = new PresenterPage(page);

@@ -5,7 +5,10 @@ import { LabPage } from './pages/lab-page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('switches to three brokers and shows a failover in every area', async ({ page, lab }) => {
+test('switches to three brokers and shows a failover in every area', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.button('1 broker').click();

@@ -2,10 +2,9 @@ import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('the Transactions area shows the state of a transactional ID and its __transaction_state records', async ({
-  page,
-  lab,
-}) => {
+test('the Transactions area shows the state of a transactional ID and its __transaction_state records', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();

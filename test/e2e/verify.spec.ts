@@ -44,7 +44,10 @@ for (const [example, api] of [
   });
 }
 
-test('explains the faulty example, and keeps its results until they are saved', async ({ page, lab }) => {
+test('explains the faulty example, and keeps its results until they are saved', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   test.setTimeout(SEARCH_TIMEOUT_MS);
   const ui = new LabPage(page);
   const verify = new VerifyPage(page);
@@ -122,10 +125,9 @@ test('reports a missing folder and a missing command, and keeps the form', async
   await expect(command).toHaveValue('no-such-program');
 });
 
-test('remembers the form of a consumer with a database, and asks before each new reset command', async ({
-  page,
-  lab,
-}) => {
+test('remembers the form of a consumer with a database, and asks before each new reset command', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const verify = new VerifyPage(page);
   const field = (name: string) => page.getByRole('textbox', { name, exact: true });

@@ -97,9 +97,14 @@ async function readText(element: Locator): Promise<string> {
 }
 
 for (const situation of ['live', 'rewound', 'disconnected', 'hidden'] as const)
-  test(`shows the same as a new page after the lab changed elsewhere: ${situation}`, {
-    tag: situation === 'live' ? [] : '@full',
-  }, async ({ page, context, lab, gate, producer, ui }) => {
+  test(`shows the same as a new page after the lab changed elsewhere: ${situation}`, async ({
+    page,
+    context,
+    lab,
+    gate,
+    producer,
+    ui,
+  }) => {
     for (const [, enter] of listEntrances(ui, AREAS)) {
       await readText(await enter());
       await page.keyboard.press('Escape');
@@ -137,13 +142,9 @@ for (const situation of ['live', 'rewound', 'disconnected', 'hidden'] as const)
     }
   });
 
-test('loads nothing for screens that were left, and then shows them as loading rather than outdated', async ({
-  page,
-  lab,
-  gate,
-  producer,
-  ui,
-}) => {
+test('loads nothing for screens that were left, and then shows them as loading rather than outdated', {
+  tag: '@long',
+}, async ({ page, lab, gate, producer, ui }) => {
   const main = page.getByRole('main');
   await lab.user.runExternalApp();
   for (const area of [...AREAS, 'Course']) await ui.goTo(area).then(() => readText(main));
@@ -199,11 +200,9 @@ test('gives commands and shortcuts the present of screens that are not shown', a
   await expect(page.getByRole('main').getByRole('grid')).toContainText('dave');
 });
 
-test('keeps a chosen card open when the headline about an earlier program arrives late', async ({
-  lab,
-  gate,
-  ui,
-}) => {
+test('keeps a chosen card open when the headline about an earlier program arrives late', {
+  tag: '@long',
+}, async ({ lab, gate, ui }) => {
   await lab.user.startProducer('order-service');
   await ui.openSandbox();
   await expect(ui.client('B')).toBeVisible();
@@ -217,11 +216,9 @@ test('keeps a chosen card open when the headline about an earlier program arrive
   await expect(title).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('neither shows nor edits an initial value in place of one that failed to load', async ({
-  page,
-  gate,
-  ui,
-}) => {
+test('neither shows nor edits an initial value in place of one that failed to load', {
+  tag: '@long',
+}, async ({ page, gate, ui }) => {
   await ui.goTo('Course');
   await expect(page.getByText('lessons finished')).toBeVisible();
   await ui.goTo('Verify');

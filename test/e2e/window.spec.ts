@@ -38,7 +38,10 @@ function collectTexts(page: Page): Promise<string[]> {
   });
 }
 
-test('the first launch offers three entries, and Space starts the demo', async ({ page, lab }) => {
+test('the first launch offers three entries, and Space starts the demo', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await page.goto(lab.url);
   const entries = page.getByRole('main').getByRole('button');
@@ -76,10 +79,9 @@ test('the top bar shows a broker address that accepts connections', async ({ pag
   });
 });
 
-test('a tab that outlives its lab reports that nothing is saved, in its own language', async ({
-  page,
-  lab,
-}) => {
+test('a tab that outlives its lab reports that nothing is saved, in its own language', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   await lab.call('lab.updateWindowSettings', { language: 'ko' });
   await page.goto(lab.url);
   const game = new ChallengePage(page, 'lost-ack', 'ko');
@@ -93,7 +95,7 @@ test('a tab that outlives its lab reports that nothing is saved, in its own lang
   await expect(page.getByText('not connected')).toHaveCount(0);
 });
 
-test('needs the access token once, and keeps it out of the address bar (INV-13)', async ({
+test('needs the access token once, and keeps it out of the address bar (INV-13)', { tag: '@long' }, async ({
   page,
   context,
   lab,
@@ -121,7 +123,7 @@ test('needs the access token once, and keeps it out of the address bar (INV-13)'
   await expect(page.getByRole('main').getByRole('heading', { level: 1 })).toBeAttached();
 });
 
-test('a second window shows the same demo', async ({ page, context, lab }) => {
+test('a second window shows the same demo', { tag: '@long' }, async ({ page, context, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   const second = new LabPage(await context.newPage());
@@ -239,9 +241,10 @@ function findClippedElements(page: Page): Promise<readonly string[]> {
   });
 }
 
-test('every area passes the axe WCAG checks in both themes and is fully translated into Korean', {
-  tag: '@full',
-}, async ({ page, lab }) => {
+test('every area passes the axe WCAG checks in both themes and is fully translated into Korean', async ({
+  page,
+  lab,
+}) => {
   test.slow();
   const ui = new LabPage(page);
   await ui.open(lab.url);
@@ -267,9 +270,10 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
   }
 });
 
-test('nothing is clipped at 1280x800 in either language, and focus is always visible', {
-  tag: '@full',
-}, async ({ page, lab }) => {
+test('nothing is clipped at 1280x800 in either language, and focus is always visible', async ({
+  page,
+  lab,
+}) => {
   test.slow();
   await page.setViewportSize({ width: 1280, height: 800 });
   const ui = new LabPage(page);

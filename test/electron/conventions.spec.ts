@@ -14,7 +14,9 @@ const listRecent = ({ app }: DesktopWindow) =>
       .slice(0, -2),
   );
 
-test('remembers the window, the folders of the dialogs and recent paths', async ({ desktop }) => {
+test('remembers the window, the folders of the dialogs and recent paths', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const first = await desktop.start();
   // A window that does not fit the screen is not restored as it was.
   const area = await first.app.evaluate(({ screen }) => screen.getPrimaryDisplay().workArea);

@@ -15,7 +15,7 @@ for (const { title, tag, end } of ENDINGS)
   );
 
 for (const event of ['query-session-end', 'shutdown'])
-  test(`delays the system's ${event} to save the run`, { tag: '@full' }, async ({ desktop }) => {
+  test(`delays the system's ${event} to save the run`, async ({ desktop }) => {
     const { app, labPage } = await desktop.start();
     await labPage.openSandbox();
     await (await labPage.addProducer()).press('Send');

@@ -98,7 +98,7 @@ test('shows a localised error for a path that cannot be opened and stays usable'
   });
 });
 
-test("the menu and native dialogs follow the window's language", async ({ desktop }) => {
+test("the menu and native dialogs follow the window's language", { tag: '@long' }, async ({ desktop }) => {
   const window = await desktop.start();
   const { app, page } = window;
   const labels = (): Promise<readonly (readonly string[])[]> =>

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { expect } from '@playwright/test';
 import { test } from './desktop-window.ts';
 
-test('copies a diagram as PNG and saves it as SVG', async ({ desktop }) => {
+test('copies a diagram as PNG and saves it as SVG', { tag: '@long' }, async ({ desktop }) => {
   const window = await desktop.start();
   const { app, page, labPage } = window;
   const choose = async (item: string): Promise<void> => {
@@ -29,7 +29,9 @@ test('copies a diagram as PNG and saves it as SVG', async ({ desktop }) => {
   expect(await window.readDialogOptions()).toMatchObject({ filters: [{ extensions: ['svg'] }] });
 });
 
-test('draws a sent batch below its buffer in the Chromium version of the desktop', async ({ desktop }) => {
+test('draws a sent batch below its buffer in the Chromium version of the desktop', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const { page, labPage } = await desktop.start();
   await labPage.openSandbox();
   await (await labPage.addProducer()).press('Send');

@@ -14,9 +14,9 @@ const LATE_LAB = fileURLToPath(new URL('late-lab.cjs', import.meta.url));
 const INTERRUPT = fileURLToPath(new URL('interrupt-start.cjs', import.meta.url));
 const DIALOGS = fileURLToPath(new URL('log-dialogs.cjs', import.meta.url));
 
-test('closing the window shuts the broker down cleanly and kills all producers, including paused ones', async ({
-  desktop,
-}) => {
+test('closing the window shuts the broker down cleanly and kills all producers, including paused ones', {
+  tag: '@long',
+}, async ({ desktop }) => {
   requireFeature(test, 'procfs');
   const { app, labPage } = await desktop.start();
   await labPage.step('Start producer A').click();
@@ -43,7 +43,9 @@ test('Reset lab reloads the window and returns to the demo', async ({ desktop })
   await expect(labPage.status).toContainText('Add a producer');
 });
 
-test("a second instance shows the first instance's window and exits", async ({ desktop }) => {
+test("a second instance shows the first instance's window and exits", { tag: '@long' }, async ({
+  desktop,
+}) => {
   const { app, page } = await desktop.start();
   await app.evaluate(({ app: first, BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows();
@@ -67,7 +69,9 @@ test("a second instance shows the first instance's window and exits", async ({ d
   await expect(page.getByRole('dialog')).toContainText('typo.fence');
 });
 
-test('shows an error dialog for an invalid data directory and leaves it unchanged', async ({ desktop }) => {
+test('shows an error dialog for an invalid data directory and leaves it unchanged', { tag: '@long' }, async ({
+  desktop,
+}) => {
   fs.mkdirSync(desktop.path('data'));
   fs.writeFileSync(desktop.path('data', 'letter.txt'), 'dear all');
   const diagnostics = desktop.path('diagnostics.txt');
@@ -136,9 +140,9 @@ async function expectQuit({ app }: DesktopWindow, action: () => Promise<void>): 
   await expect.poll(() => processes.filter(isProcessAlive)).toEqual([]);
 }
 
-test('quitting during a snapshot export removes the partial file and shuts the broker down cleanly', async ({
-  desktop,
-}) => {
+test('quitting during a snapshot export removes the partial file and shuts the broker down cleanly', {
+  tag: '@long',
+}, async ({ desktop }) => {
   requireFeature(test, 'procfs');
   createLargeDataDirectory(desktop.path('data'), { bytes: 32 << 20, valueBytes: 512 << 10 });
   claimDirectory(desktop.path('data'));
@@ -197,7 +201,7 @@ test('quitting during an offset summary kills the scan process', async ({ deskto
   expect(isProcessAlive(scan as number)).toBe(false);
 });
 
-test('handles a data directory or port that is already in use', async ({ desktop }) => {
+test('handles a data directory or port that is already in use', { tag: '@long' }, async ({ desktop }) => {
   const first = await desktop.start();
   const port = async ({ page }: DesktopWindow): Promise<string | undefined> =>
     /127\.0\.0\.1:(\d+)/.exec((await page.getByRole('banner').textContent()) ?? '')?.[1];

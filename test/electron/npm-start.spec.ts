@@ -82,7 +82,7 @@ const FAILURES: readonly (readonly [string, (checkout: Checkout) => void, RegExp
 
 for (const [title, breakCheckout, reason] of FAILURES) {
   test(`prints the reason and a browser address if ${title}`, {
-    tag: title === 'the preload script throws' ? [] : '@full',
+    tag: title === 'the preload script throws' ? '@long' : [],
   }, async ({ checkout, desktop }) => {
     breakCheckout(checkout);
     const readOutput = checkout.start();

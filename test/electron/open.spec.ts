@@ -83,7 +83,9 @@ test('opens paths with keyboard shortcuts and from the in-window dialog', async 
   await expect(window.page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('opens paths from the command line and from a second instance', async ({ desktop }) => {
+test('opens paths from the command line and from a second instance', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const window = await desktop.start({ args: [LOG_DIRECTORY] });
   await expect(window.sources.selected('data')).toBeVisible();
 
@@ -133,7 +135,7 @@ test('opens paths from the command line and from a second instance', async ({ de
   });
 });
 
-test('opens dropped files and directories in place', async ({ desktop }) => {
+test('opens dropped files and directories in place', { tag: '@long' }, async ({ desktop }) => {
   const window = await desktop.start();
   await window.drop(CORRUPT_SEGMENT);
   await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();

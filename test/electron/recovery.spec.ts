@@ -23,7 +23,9 @@ function emitOnPage({ app }: DesktopWindow, event: 'responsive' | 'unresponsive'
 const readRendererPid = ({ app }: DesktopWindow) =>
   app.evaluate(({ webContents }) => webContents.getAllWebContents()[0]?.getOSProcessId() ?? 0);
 
-test('the broker and producers outlive a page that crashes or hangs', async ({ desktop }) => {
+test('the broker and producers outlive a page that crashes or hangs', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const window = await desktop.start();
   const { labPage } = window;
   await window.stubMessageBoxes();
@@ -71,7 +73,9 @@ test('the broker and producers outlive a page that crashes or hangs', async ({ d
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
-test('reports each uncaught error of the main process once and saves diagnostics', async ({ desktop }) => {
+test('reports each uncaught error of the main process once and saves diagnostics', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const window = await desktop.start();
   const diagnostics = desktop.path('diagnostics.txt');
   await window.stubMessageBoxes();
@@ -100,7 +104,9 @@ test('reports each uncaught error of the main process once and saves diagnostics
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
-test('starts with defaults and warns if the settings files are corrupt', async ({ desktop }) => {
+test('starts with defaults and warns if the settings files are corrupt', { tag: '@long' }, async ({
+  desktop,
+}) => {
   await (await desktop.start()).app.close();
   const wrongShape = '{"window":{"bounds":"wide"}}';
   fs.writeFileSync(desktop.path('user', 'fencepost-desktop.json'), wrongShape);

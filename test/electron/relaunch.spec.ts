@@ -48,7 +48,9 @@ async function startQuitting(desktop: Desktop, ending: Ending) {
 }
 
 for (const ending of ['closing the window', 'Quit'] as const)
-  test(`opens one window with the files of all launches that follow ${ending}`, async ({ desktop }) => {
+  test(`opens one window with the files of all launches that follow ${ending}`, {
+    tag: ending === 'Quit' ? '@long' : [],
+  }, async ({ desktop }) => {
     const first = await startQuitting(desktop, ending);
     const launches = [SNAPSHOT, LOG_DIRECTORY].map(
       (file) =>

@@ -175,9 +175,9 @@ test('a corrected talk can be given with Space on the next day', async ({ deskto
 });
 
 for (const brokerCount of [1, 3])
-  test(`a talk with ${brokerCount === 1 ? 'one broker' : 'three brokers'} has the same slides each time, and leaves the speaker’s lab alone`, {
-    tag: '@full',
-  }, async ({ desktop }) => {
+  test(`a talk with ${brokerCount === 1 ? 'one broker' : 'three brokers'} has the same slides each time, and leaves the speaker’s lab alone`, async ({
+    desktop,
+  }) => {
     const file = desktop.path('talk.fence');
     const data = desktop.path(brokerCount === 1 ? 'data' : 'data-3-brokers');
     const first = await desktop.start();

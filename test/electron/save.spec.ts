@@ -14,7 +14,7 @@ function getUnwritableDirectory(folder: string): string {
   return folder;
 }
 
-test('exports a snapshot to the chosen path and reopens it', async ({ desktop }) => {
+test('exports a snapshot to the chosen path and reopens it', { tag: '@long' }, async ({ desktop }) => {
   requireFeature(test, 'permissions');
   const window = await desktop.start();
   const { page, labPage } = window;

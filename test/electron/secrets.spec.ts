@@ -24,7 +24,9 @@ function stubKeyring({ app }: DesktopWindow, api: 'async' | 'sync', keyTag: 'v10
   );
 }
 
-test("encrypts secrets with a keyring, but never with Chromium's fallback key", async ({ desktop }) => {
+test("encrypts secrets with a keyring, but never with Chromium's fallback key", { tag: '@long' }, async ({
+  desktop,
+}) => {
   const instance = await desktop.start();
   const { page } = instance;
   const encrypt = () => page.evaluate(() => window.fencepost?.encrypt('hunter2'));
@@ -43,7 +45,9 @@ test("encrypts secrets with a keyring, but never with Chromium's fallback key", 
   }
 });
 
-test('writes the password of a saved connection to no file in plain text', async ({ desktop }) => {
+test('writes the password of a saved connection to no file in plain text', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const instance = await desktop.start();
   const { page, sources } = instance;
   await stubKeyring(instance, 'async', 'v11');

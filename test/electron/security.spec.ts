@@ -147,9 +147,9 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', {
   });
 });
 
-test('the main process ignores IPC from other windows and reveals only paths that the user chose', async ({
-  desktop,
-}) => {
+test('the main process ignores IPC from other windows and reveals only paths that the user chose', {
+  tag: '@long',
+}, async ({ desktop }) => {
   const desktopWindow = await desktop.start();
   const { app } = desktopWindow;
   await desktopWindow.stubOpenDialog(LOG_DIRECTORY);
@@ -208,7 +208,7 @@ test('the main process ignores IPC from other windows and reveals only paths tha
   });
 });
 
-test('the page cannot send packets through WebRTC', async ({ desktop }) => {
+test('the page cannot send packets through WebRTC', { tag: '@long' }, async ({ desktop }) => {
   const { page } = await desktop.start();
   const udp = dgram.createSocket('udp4').bind(0, '127.0.0.1');
   const tcp = net.createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
@@ -232,9 +232,9 @@ test('the page cannot send packets through WebRTC', async ({ desktop }) => {
   expect(outcome).toBe('nothing sent');
 });
 
-test('the broker listens on loopback only, and the desktop window needs no port of its own', async ({
-  desktop,
-}) => {
+test('the broker listens on loopback only, and the desktop window needs no port of its own', {
+  tag: '@long',
+}, async ({ desktop }) => {
   requireFeature(test, 'procfs');
   const { app } = await desktop.start();
   const listening = await app.evaluate(async () => {

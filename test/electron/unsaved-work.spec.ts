@@ -10,7 +10,9 @@ import { test } from './desktop-window.ts';
 
 const UNSAVED = 'The results of your fault search are not saved';
 
-test('closing or quitting needs confirmation while search results are unsaved', async ({ desktop }) => {
+test('closing or quitting needs confirmation while search results are unsaved', { tag: '@long' }, async ({
+  desktop,
+}) => {
   test.setTimeout(SEARCH_TIMEOUT_MS);
   const window = await desktop.start();
   const { app, labPage } = window;
@@ -32,9 +34,9 @@ test('closing or quitting needs confirmation while search results are unsaved', 
   await Promise.all([app.waitForEvent('close'), window.answerMessageBox(UNSAVED, 'Discard and Quit')]);
 });
 
-test('leaving or closing a copy needs confirmation if its changed logs cannot be saved', async ({
-  desktop,
-}) => {
+test('leaving or closing a copy needs confirmation if its changed logs cannot be saved', {
+  tag: '@long',
+}, async ({ desktop }) => {
   const window = await desktop.start();
   const { app, page, labPage } = window;
   await window.stubMessageBoxes();
@@ -59,9 +61,7 @@ test('leaving or closing a copy needs confirmation if its changed logs cannot be
   await Promise.all([app.waitForEvent('close'), window.answerMessageBox(question, 'Discard and Quit')]);
 });
 
-test('keeps an oversized copy without a question when the system shuts down', { tag: '@full' }, async ({
-  desktop,
-}) => {
+test('keeps an oversized copy without a question when the system shuts down', async ({ desktop }) => {
   const window = await desktop.start();
   const { app, labPage } = window;
   await window.drop(fixturePath('snapshots/zombie-is-fenced.fence'));

@@ -399,7 +399,7 @@ for (const language of Object.keys(SUFFIXES) as GuideLanguage[]) {
 
     for (const [heading, follow] of Object.entries(PARTS)) {
       test(`follows the guide: ${heading}`, {
-        tag: language === 'ko' && heading === 'Step through a commit' ? [] : '@full',
+        tag: language === 'ko' && heading === 'Step through a commit' ? '@long' : [],
       }, async ({ page }) => {
         const guide = new GuidePage(page, language, heading);
         await follow({

@@ -1,5 +1,5 @@
 /**
- * Returns the cases of an enumeration that the running tier has time for, evenly spread. The full tier, and Vitest when it is started
+ * Returns the cases of an enumeration that the running tier has time for, evenly spread. The full tier, and a test runner that is started
  * directly, get all of them.
  *
  * @param counts The number of cases for `npm test`, and the least number for CI.

@@ -77,7 +77,9 @@ async function performAll(sandbox: Omit<ModelContext, 'random'>, names: readonly
   await finish(context);
 }
 
-test('shows fencing, a kill and kafkajs transactions correctly among twelve topics', async ({ sandbox }) => {
+test('shows fencing, a kill and kafkajs transactions correctly among twelve topics', {
+  tag: '@long',
+}, async ({ sandbox }) => {
   await performAll(sandbox, [
     'add a producer: Transactional',
     'A: Begin',
@@ -94,9 +96,7 @@ test('shows fencing, a kill and kafkajs transactions correctly among twelve topi
   ]);
 });
 
-test('shows consumers correctly through every fault, a broker crash and rebalances', {
-  tag: '@full',
-}, async ({ sandbox }) => {
+test('shows consumers correctly through every fault, a broker crash and rebalances', async ({ sandbox }) => {
   test.slow();
   await performAll(sandbox, [
     ...[
@@ -115,9 +115,7 @@ test('shows consumers correctly through every fault, a broker crash and rebalanc
 test.describe('on three brokers', () => {
   test.use({ brokerCount: 3 });
 
-  test('shows transactions and consumers correctly through failovers', { tag: '@full' }, async ({
-    sandbox,
-  }) => {
+  test('shows transactions and consumers correctly through failovers', async ({ sandbox }) => {
     test.slow();
     await performAll(sandbox, [
       ...['add a producer: Transactional', 'add a consumer: read_committed', 'A: Send'],
@@ -131,7 +129,7 @@ test.describe(() => {
   test.use({ brokerCount: Number(process.env['MODEL_BROKERS'] ?? 1) });
 
   for (let seed = firstSeed; seed <= lastSeed; seed++) {
-    test(`matches the broker after random actions, seed ${seed}`, { tag: '@full' }, async ({ sandbox }) => {
+    test(`matches the broker after random actions, seed ${seed}`, async ({ sandbox }) => {
       test.slow();
       const context = { ...sandbox, random: new SeededRandom(seed) };
       if (seed % 2 === 1) await switchProtocol(context);

@@ -42,7 +42,7 @@ export class ReplayLab {
   readonly call: Call = (name, input) =>
     this.sim.settle((async () => (await this.calls[name](input as never)) as never)());
   readonly user: LabUser;
-  readonly folder = createTestDirectory();
+  readonly folder = createTestDirectory({ prefersMemory: true });
   /** The source and subject of the story. */
   live: { readonly source?: string; readonly subject?: StorySubject } = {};
   #fileCount = 0;

@@ -10,6 +10,7 @@ import { listFolded, omitUnrelatedLinks } from '../../../../renderer/drawings/sy
 import { toHeadline } from '../../../support/headline.ts';
 import { replayHistory } from '../../../support/history/events.ts';
 import { startProgramLab } from '../../../support/lab/external-programs.ts';
+import { sample } from '../../../support/sample.ts';
 
 const RECORD = { topic: 'pay', partition: 0, value: 'v' };
 const PLAIN = { 'enable.idempotence': 'false' };
@@ -42,11 +43,16 @@ async function setUp(brokerCount: BrokerCount = 1) {
   };
 }
 
-describe.each([
-  [1, 1],
-  [2, 1],
-  [2, 3],
-] as const)('under TV%i with %i brokers', (transactionVersion, brokerCount) => {
+describe.each(
+  sample(
+    [
+      [1, 1],
+      [2, 1],
+      [2, 3],
+    ] as const,
+    { long: 2 },
+  ),
+)('under TV%i with %i brokers', (transactionVersion, brokerCount) => {
   async function start() {
     const started = await setUp(brokerCount);
     await started.calls['lab.setTransactionVersion']({ transactionVersion });

@@ -12,6 +12,7 @@ import { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
 import { startUsedLab } from '../../../support/lab/used-lab.ts';
+import { sample } from '../../../support/sample.ts';
 import { readEntries } from '../../../support/snapshot/edit-archive.ts';
 import { readReplayPage } from '../../../support/snapshot/replay-page.ts';
 import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
@@ -50,7 +51,7 @@ function expectRejectedWrite({ steps }: Awaited<ReturnType<ReplayLab['read']>>):
 const overfill = ({ sim }: ReplayLab, topic: string) =>
   sim.settle(fillBeyondLimit(sim.lab.platform, sim.lab.cluster.bootstrap, topic));
 
-test.each([1, 3] as const)(
+test.each(sample([1, 3] as const, { long: 1 }))(
   'restores the clients stopped, and the run with its notes, on %i brokers',
   async (brokerCount) => {
     const driver = await startUsedLab(SHORT, brokerCount);
@@ -83,11 +84,14 @@ test.each([1, 3] as const)(
   },
 );
 
-test.each([1, 3] as const)('saves the run while all %i brokers are down', async (brokerCount) => {
-  const driver = await startUsedLab(SHORT, brokerCount);
-  await driver.sim.settle(Promise.resolve(driver.calls['broker.crash'](null)));
-  await expectRunToSurvive(driver);
-});
+test.each(sample([3, 1] as const, { long: 1 }))(
+  'saves the run while all %i brokers are down',
+  async (brokerCount) => {
+    const driver = await startUsedLab(SHORT, brokerCount);
+    await driver.sim.settle(Promise.resolve(driver.calls['broker.crash'](null)));
+    await expectRunToSurvive(driver);
+  },
+);
 
 test.each([
   ['large', [USED_TOPIC]],

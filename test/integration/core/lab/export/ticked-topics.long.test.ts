@@ -98,7 +98,7 @@ test.each([
   const choices = Array.from({ length: 2 ** all.length - 1 }, (_, index) =>
     all.filter((_, bit) => (index + 1) & (1 << bit)),
   );
-  for (const choice of sample(choices.toReversed(), { long: 4 })) {
+  for (const choice of sample(choices.toReversed(), { long: 3 })) {
     const ticked = choice.map(({ name }) => name);
     const { input, title, stepCount } = await plan(driver, ticked, place, source);
     const story = { title, description: '', notes: [] };
