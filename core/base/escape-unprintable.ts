@@ -1,5 +1,8 @@
 /** C0 and C1 control characters, line and paragraph separators, and bidirectional controls. */
 const UNPRINTABLE = /[\p{Cc}\u2028\u2029\p{Bidi_Control}]/gu;
+/** The same without line feeds and tabs. It scans a command's whole output, where Unicode properties would be slower. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters to escape.
+const UNPRINTABLE_IN_LINES = /[\0-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
 
 /**
  * Escapes control characters, so that text from files is safe to print to a terminal. The output of `JSON.stringify` keeps its
@@ -11,9 +14,7 @@ export function escapeUnprintable(text: string): string {
 
 /** Like `escapeUnprintable`, but keeps newlines and tabs. */
 export function escapeForTerminal(text: string): string {
-  return text.replace(UNPRINTABLE, (character) =>
-    character === '\n' || character === '\t' ? character : escapeCharacter(character),
-  );
+  return text.replace(UNPRINTABLE_IN_LINES, escapeCharacter);
 }
 
 function escapeCharacter(character: string): string {

@@ -49,6 +49,7 @@ interface Content {
  */
 export function previewAmong(texts: readonly string[], form: keyof typeof ENDS = 'text'): string[] {
   const { start, end } = ENDS[form];
+  if (texts.every((text) => text.length <= start + end)) return [...texts];
   const contents = texts.map((text): Content => ({ text, ranges: [], preview: text }));
   const long = contents.filter(({ text }) => text.length > start + end);
   const keep = (content: Content, added: readonly Range[]) => {
@@ -65,7 +66,7 @@ export function previewAmong(texts: readonly string[], form: keyof typeof ENDS =
           ],
     );
   };
-  const places = form === 'text' ? findPlaces(long.map(({ text }) => text)) : [];
+  const places = form === 'text' && long.length > 1 ? findPlaces(long.map(({ text }) => text)) : [];
   const readable = places.filter(({ isReadable }) => isReadable).slice(0, PLACES_MAX);
   const found = long.map(({ text }) =>
     readable.map((place) => locate(text, place)).filter((range) => range !== undefined),
@@ -111,6 +112,8 @@ export function countShared(a: string, b: string): number {
 
 /** Returns the groups of different texts that have one preview. */
 function listAlike(contents: readonly Content[]): Content[][] {
+  if (contents.length < 2 || new Set(contents.map(({ preview }) => preview)).size === contents.length)
+    return [];
   return [...groupBy(contents, ({ preview }) => preview).values()].filter((group) =>
     group.some(({ text }) => text !== group[0]?.text),
   );
@@ -169,13 +172,16 @@ function surround(offset: number, form: keyof typeof ENDS): Range {
 function joinRanges(text: string, ranges: Range[]): string {
   // Never cut before the second half of a surrogate pair.
   const align = (at: number) => ((text.charCodeAt(at) & 0xfc00) === 0xdc00 ? at + 1 : at);
-  let [joined, end] = ['', 0];
+  const parts: string[] = [];
+  let end = 0;
   for (const [from, to] of ranges.sort((a, b) => a[0] - b[0])) {
     if (to <= end) continue;
     // An ellipsis for one or two characters would save nothing.
     const start = from <= end + 2 ? end : align(from);
-    joined += (start > end ? '…' : '') + text.slice(start, align(to));
+    if (start > end) parts.push('…');
+    parts.push(text.slice(start, align(to)));
     end = align(to);
   }
-  return end < text.length ? `${joined}…` : joined;
+  if (end < text.length) parts.push('…');
+  return parts.join('');
 }

@@ -42,7 +42,9 @@ function samplePrefix(bytes: Buffer, sampleBytes: number): Buffer {
  */
 export function preview(content: Uint8Array | null, options: PreviewOptions = {}): string | null {
   if (content === null) return null;
-  const bytes = Buffer.from(content.buffer, content.byteOffset, content.length);
+  const bytes = Buffer.isBuffer(content)
+    ? content
+    : Buffer.from(content.buffer, content.byteOffset, content.length);
   const start =
     previewText(bytes, options) ??
     `0x${bytes.toString('hex', 0, HEX_BYTES_MAX)}${bytes.length > HEX_BYTES_MAX ? '…' : ''}`;
@@ -54,8 +56,9 @@ function previewText(
   { sampleBytes = SAMPLE_BYTES_MAX, showsWhitespace }: PreviewOptions,
 ): string | undefined {
   const sample = samplePrefix(bytes, sampleBytes);
-  if (!isUtf8(sample)) return undefined;
   let text = sample.toString('utf8');
+  // Invalid bytes are decoded as the replacement character.
+  if (text.includes('\ufffd') && !isUtf8(sample)) return undefined;
   if (showsWhitespace && sample.toString('latin1', 0, WHITESPACE_BYTES_MAX).match(WHITESPACE))
     text = truncate(text, CODE_POINTS_MAX).replace(WHITESPACE, (character) =>
       String.fromCharCode(CONTROL_PICTURES_BASE + character.charCodeAt(0)),
@@ -65,9 +68,9 @@ function previewText(
 
 function truncate(text: string, codePointsMax: number): string {
   if (text.length <= codePointsMax) return text;
-  // A code point takes at most two UTF-16 code units.
-  const codePoints = [...text.slice(0, 2 * codePointsMax + 2)];
-  return codePoints.length > codePointsMax ? `${codePoints.slice(0, codePointsMax).join('')}…` : text;
+  let end = 0;
+  for (let count = 0; count < codePointsMax; count++) end += (text.codePointAt(end) ?? 0) > 0xffff ? 2 : 1;
+  return end < text.length ? `${text.slice(0, end)}…` : text;
 }
 
 /** The numbers of bytes that `previewEnds` keeps. */

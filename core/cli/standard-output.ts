@@ -9,7 +9,7 @@ export class StandardOutput implements DumpOutput {
   readonly #isVerbatim: boolean;
   #buffered: string[] = [];
   #bufferedChars = 0;
-  #isMidLine = false;
+  #lastText = '\n';
 
   /** @param options.isVerbatimInPipes Whether control characters are escaped only if stdout is a terminal. */
   constructor({ isVerbatimInPipes = false } = {}) {
@@ -18,13 +18,13 @@ export class StandardOutput implements DumpOutput {
 
   print(text: string): void {
     if (text === '') return;
-    this.#buffered.push(this.#isVerbatim ? text : escapeForTerminal(text));
+    this.#buffered.push(text);
     this.#bufferedChars += text.length;
-    this.#isMidLine = !text.endsWith('\n');
+    this.#lastText = text;
   }
 
   endLine(): void {
-    if (this.#isMidLine) this.print('\n');
+    if (!this.#lastText.endsWith('\n')) this.print('\n');
   }
 
   printError(line: string): void {
@@ -47,8 +47,11 @@ export class StandardOutput implements DumpOutput {
     this.#buffered = [];
     this.#bufferedChars = 0;
     // A record can be hundreds of megabytes of text, so write large strings separately instead of joining them.
-    if (!buffered.some((text) => text.length > FLUSH_THRESHOLD_CHARS))
-      return process.stdout.write(buffered.join(''));
-    return buffered.map((text) => process.stdout.write(text)).every((hasRoom) => hasRoom);
+    const texts = buffered.some((text) => text.length > FLUSH_THRESHOLD_CHARS)
+      ? buffered
+      : [buffered.join('')];
+    return texts
+      .map((text) => process.stdout.write(this.#isVerbatim ? text : escapeForTerminal(text)))
+      .every((hasRoom) => hasRoom);
   }
 }

@@ -21,6 +21,8 @@ const HEX_EXCERPT = /^0x[0-9a-f][0-9a-f…]+$/;
 const RESERVED = /^"*(?:$|null"*$|0x|int(?:32|64) )/;
 /** Invisible characters except a space and a line feed, and the symbols that stand for them. */
 const INVISIBLE = /(?![ \n])[\p{C}\p{Z}\p{DI}\u2800•¶]|<(?=U\+|TAB>|CR>)/gu;
+/** Words of common scripts between single spaces, to which no rule below applies. Testing the rules takes ten times as long. */
+const ORDINARY = /^(?:[!-;=-~À-ɏΑ-Ρα-ωЀ-џ…ぁ-ゖァ-ー一-鿿가-힣]+(?: (?!$)|$))+$/;
 /** Captures the presentation selector and the joiner of an emoji, which are visible in its shape. */
 const EMOJI_CONTROL =
   /((?<=\p{ExtPict})(?<!\p{EPres})\ufe0f|(?<=\p{ExtPict}\ufe0f?|\p{EMod})\u200d(?=\p{ExtPict}))/u;
@@ -38,6 +40,7 @@ const INTEGER_MAX = { 32: 10n ** 8n, 64: 2n ** 53n };
 /** Formats the preview of a key or value on one line. No two contents of up to 32 bytes have the same result. */
 export function formatContent(preview: string | null): string {
   if (preview === null) return 'null';
+  if (ORDINARY.test(preview) && !RESERVED.test(preview)) return preview;
   const [, start, end] = HEX_PREVIEW.exec(preview) ?? [];
   if (start === undefined)
     return HEX_EXCERPT.test(preview) ? preview : formatText(preview.replace(PADDING, '$1…'));

@@ -10,12 +10,23 @@ import type { PartitionReport, RecordReport } from './transactions/partition-rep
 import type { PartitionCopy } from './views/log-views.ts';
 import type { SearchView } from './views/record-views.ts';
 
+const DATE_MS_MAX = 8.64e15;
+
+/** The last second that was rendered. Formatting a date is slow, and consecutive records are usually in one second. */
+let lastSecond = { startMs: -1, text: '' };
+
 /** Renders a timestamp in UTC, or as a number if it is too large for a date. */
 function renderTimestamp(ms: number): string {
-  // biome-ignore lint/style/noRestrictedGlobals: formats a timestamp without reading the clock.
-  return (ms < 0 ? 'time unknown' : (new Date(ms).toJSON() ?? `${ms} ms`)).padEnd(24);
+  if (ms < 0) return 'time unknown';
+  if (ms > DATE_MS_MAX) return `${ms} ms`;
+  const startMs = ms - (ms % 1000);
+  if (startMs !== lastSecond.startMs)
+    // biome-ignore lint/style/noRestrictedGlobals: formats a timestamp without reading the clock.
+    lastSecond = { startMs, text: new Date(startMs).toISOString().slice(0, -'000Z'.length) };
+  return `${lastSecond.text}${String(ms - startMs).padStart(3, '0')}Z`;
 }
 
+/** `formatContent` leaves no control characters, so the line needs no escaping. */
 function renderRecord(record: RecordReport): string {
   const producer = record.producerId < 0 ? '' : ` PID ${record.producerId} epoch ${record.epoch}`;
   const sequence = record.sequence < 0 ? '' : ` seq ${record.sequence}`;
@@ -27,7 +38,7 @@ function renderRecord(record: RecordReport): string {
   const { key, value } = record.decoded ?? record;
   const content =
     record.kind === 'control' ? coordinatorEpoch : ` key ${formatContent(key)} value ${formatContent(value)}`;
-  return `  ${String(record.offset).padStart(8)}  ${renderTimestamp(record.timestamp)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
+  return `  ${String(record.offset).padStart(8)}  ${renderTimestamp(record.timestamp).padEnd(24)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
 }
 
 /** Renders the line that names the copy of a partition, and the notes on it, if the source has several log directories. */
@@ -43,39 +54,29 @@ export function renderCopy(copy: PartitionCopy | undefined): readonly string[] {
   ];
 }
 
-/** Renders a partition's header line, records and corruption. */
-export function renderPartition(report: PartitionReport): string {
+/** Yields the lines of a partition: its header, records and corruption. */
+export function* renderPartition(report: PartitionReport): Generator<string, void> {
   const { topic, partition, logStartOffset, lastStableOffset, logEndOffset, segments, damage, records } =
     report;
   const head = `${topic}-${partition}: log start ${logStartOffset}, LSO ${lastStableOffset}, LEO ${logEndOffset}, ${segments.length === 0 ? 'no segments' : `segment base offsets ${segments.join(' ')}`}`;
-  return [
-    head,
-    ...renderCopy(report.copy),
-    ...records.map(renderRecord),
-    ...(damage === null ? [] : [`  corruption: ${damage}`]),
-    ...renderAfterCorruption(report),
-    ...(report.sideFiles ?? []).map((corruptFile) => `  ${formatCorruption(corruptFile)}`),
-  ]
-    .map(escapeUnprintable)
-    .join('\n');
+  yield* [head, ...renderCopy(report.copy)].map(escapeUnprintable);
+  for (const record of records) yield renderRecord(record);
+  if (damage !== null) yield escapeUnprintable(`  corruption: ${damage}`);
+  if (damage !== null && segments.length > 0) yield* renderAfterCorruption(report);
+  for (const corruptFile of report.sideFiles ?? []) yield `  ${renderAuxiliaryFileCorruption(corruptFile)}`;
 }
 
-/** Renders the position of the first valid batch after a corruption, and the records from there on. */
-function renderAfterCorruption({ damage, segments, behindDamage }: PartitionReport): readonly string[] {
-  if (damage === null || segments.length === 0) return [];
-  if (behindDamage === undefined) return ['  no valid batch follows'];
+/** Yields the position of the first valid batch after a corruption, and the records from there on. */
+function* renderAfterCorruption({ behindDamage }: PartitionReport): Generator<string, void> {
+  if (behindDamage === undefined) return yield '  no valid batch follows';
   const { segment, position, offset, records } = behindDamage;
-  const file = segmentFileName(segment, 'log');
-  return [`  reading resumes at offset ${offset}: ${file}, byte ${position}`, ...records.map(renderRecord)];
+  yield `  reading resumes at offset ${offset}: ${segmentFileName(segment, 'log')}, byte ${position}`;
+  for (const record of records) yield renderRecord(record);
 }
 
-function formatCorruption({ file, damage }: AuxiliaryFileCorruption): string {
-  return `corruption: ${file}: ${damage}`;
-}
-
-/** Renders the corruption of a top-level file of a log directory. */
-export function renderAuxiliaryFileCorruption(corruptFile: AuxiliaryFileCorruption): string {
-  return escapeUnprintable(formatCorruption(corruptFile));
+/** Renders the corruption of an auxiliary file. */
+export function renderAuxiliaryFileCorruption({ file, damage }: AuxiliaryFileCorruption): string {
+  return escapeUnprintable(`corruption: ${file}: ${damage}`);
 }
 
 /** Renders one entry of an auxiliary file. */

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { preview, previewEnds } from '#core/base/preview.ts';
-import { formatContent } from '#core/format/record-content.ts';
+import { formatContent, formatText } from '#core/format/record-content.ts';
 import { COLUMNS, Labels } from '../../renderer/drawings/labels/labels.ts';
 
 const write = (content: Buffer | string | null) =>
@@ -92,4 +92,9 @@ test('keeps the end of a long content, also in a narrow column', async () => {
     ),
     { numRuns: 500 },
   );
+});
+
+test('formats every character in a preview as in any other text', () => {
+  const texts = Array.from({ length: 0x10000 }, (_, code) => `a${String.fromCharCode(code)}`);
+  expect(texts.filter((text) => formatContent(text) !== formatText(text))).toEqual([]);
 });

@@ -33,7 +33,8 @@ export function toPayloadContexts(
   context: PayloadContext,
   headers: readonly RecordHeader[] | undefined,
 ): Readonly<Record<'key' | 'value', PayloadContext>> {
-  const find = (name: string) => headers?.findLast(({ key }) => key === name)?.value;
+  if (!headers?.length) return { key: context, value: context };
+  const find = (name: string) => headers.findLast(({ key }) => key === name)?.value;
   return {
     key: withGuid(context, find('__key_schema_id')),
     value: withGuid(context, find('__value_schema_id')),

@@ -222,10 +222,6 @@ function* iterateRecords(batch: RecordBatch, bytes: Buffer): Generator<Inspected
 }
 
 /** Decodes and retains all records of a batch. */
-export async function loadRecords(batch: LazyBatch, task?: YieldingTask): Promise<InspectedBatch> {
-  const records: InspectedRecord[] = [];
-  for (const record of batch.records()) {
-    if (records.push(record) % RECORDS_PER_YIELD === 0) await task?.yieldIfDue();
-  }
-  return { ...batch, records };
+export function loadRecords(batch: LazyBatch): InspectedBatch {
+  return { ...batch, records: [...batch.records()] };
 }

@@ -28,7 +28,7 @@ import {
   decodeSegment,
   type InspectedBatch,
   type InspectedRecord,
-  loadRecords,
+  type LazyBatch,
   SegmentReadFailure,
 } from '../read/inspected-batch.ts';
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
@@ -109,15 +109,33 @@ export interface RecordsAfterCorruption {
   readonly records: readonly RecordReport[];
 }
 
+/** A batch whose records are decoded only while they are reported. Keeping them all would take several times the log's size. */
+interface ListedBatch {
+  readonly header: Omit<InspectedBatch, 'records'>;
+  readonly records: LazyBatch['records'];
+  readonly offsets: readonly number[];
+  readonly status: ControlRecordStatus | undefined;
+}
+
+function listBatch({ records, ...header }: LazyBatch): ListedBatch {
+  const offsets: number[] = [];
+  let status: ControlRecordStatus | undefined;
+  for (const record of records()) {
+    offsets.push(record.offset);
+    if (header.control) status ??= readControlStatus(record);
+  }
+  return { header, records, offsets, status };
+}
+
 /** Reads the segments up to the first corruption. `logEndLowerBound` is a lower bound of the log end offset. */
 async function readContents(disk: Disk, { segments }: PartitionFiles, task: YieldingTask) {
-  const batches: InspectedBatch[] = [];
+  const batches: ListedBatch[] = [];
   for (const [i, segment] of segments.entries()) {
     const file = openSegmentFile(disk, segment);
     if (file === undefined) continue;
     try {
       for await (const batch of decodeSegment(file, segment.baseOffset, task)) {
-        batches.push(await loadRecords(batch, task));
+        batches.push(listBatch(batch));
         await task.yieldIfDue(batch.size);
       }
     } catch (error) {
@@ -143,10 +161,10 @@ async function readAfterCorruption(
     readonly task: YieldingTask;
   },
 ): Promise<RecordsAfterCorruption | undefined> {
-  const batches: InspectedBatch[] = [];
+  const batches: ListedBatch[] = [];
   for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', task })) {
     try {
-      batches.push(await loadRecords(await decodeBatch(scanner, segment, task), task));
+      batches.push(listBatch(await decodeBatch(scanner, segment, task)));
     } catch (error) {
       // Records can be malformed even if the CRC is valid.
       if (!(error instanceof DecodeError)) throw error;
@@ -155,7 +173,7 @@ async function readAfterCorruption(
   const [first] = batches;
   if (first === undefined) return undefined;
   const { byBatch } = collectTransactions(batches);
-  const { segment, position, baseOffset: offset } = first;
+  const { segment, position, baseOffset: offset } = first.header;
   return { segment, position, offset, records: reportRecords(batches, byBatch, context) };
 }
 
@@ -184,7 +202,7 @@ export async function reportPartition(
   const baseOffsets = files.segments.map(({ baseOffset }) => baseOffset);
   const logStartOffset = Math.max(files.checkpointedLogStart, baseOffsets[0] ?? 0);
   const logEndOffset = Math.max(
-    (batches.at(-1)?.lastOffset ?? -1) + 1,
+    (batches.at(-1)?.header.lastOffset ?? -1) + 1,
     logEndLowerBound,
     // A partition with no readable segments ends at its log start offset.
     fault === undefined ? 0 : files.checkpointedLogStart,
@@ -201,7 +219,7 @@ export async function reportPartition(
     records: reportRecords(batches, byBatch, context),
     ...(resumed && { behindDamage: resumed }),
     transactions,
-    batches: batches.map(({ records, ...header }) => header),
+    batches: batches.map(({ header }) => header),
     read_uncommitted: simulateConsumer(batches, range, () => true, logEndOffset),
     read_committed: simulateConsumer(
       batches,
@@ -224,18 +242,21 @@ function findOtherCorruptFiles(disk: Disk, files: PartitionFiles, failedSegment:
 }
 
 function reportRecords(
-  batches: readonly InspectedBatch[],
-  transactions: ReadonlyMap<InspectedBatch, ScannedTransaction>,
+  batches: readonly ListedBatch[],
+  transactions: ReadonlyMap<ListedBatch, ScannedTransaction>,
   context: PayloadContext | undefined,
 ): RecordReport[] {
-  const rows = batches.flatMap((batch) => batch.records.map((record) => ({ batch, record })));
   const reports: RecordReport[] = [];
-  for (let first = 0; first < rows.length; first += NEIGHBOURS_MAX) {
-    const neighbours = rows.slice(first, first + NEIGHBOURS_MAX);
-    const previews = previewLong(neighbours, context);
-    for (const { batch, record } of neighbours)
-      reports.push(reportRecord(batch, record, transactions.get(batch), { context, previews }));
-  }
+  const neighbours: { readonly batch: ListedBatch; readonly record: InspectedRecord }[] = [];
+  const reportNeighbours = () => {
+    const previewing = { context, previews: previewLong(neighbours, context) };
+    for (const { batch, record } of neighbours.splice(0))
+      reports.push(reportRecord(batch, record, transactions.get(batch), previewing));
+  };
+  for (const batch of batches)
+    for (const record of batch.records())
+      if (neighbours.push({ batch, record }) === NEIGHBOURS_MAX) reportNeighbours();
+  reportNeighbours();
   return reports;
 }
 
@@ -265,13 +286,12 @@ function previewLong(
 }
 
 function reportRecord(
-  batch: InspectedBatch,
+  { header: batch, status: control }: ListedBatch,
   record: InspectedRecord,
   transaction: ScannedTransaction | undefined,
   { context, previews }: { readonly context: PayloadContext | undefined; readonly previews: Previews },
 ): RecordReport {
   const decoded = batch.control ? undefined : context && decodeRecord(record, context, previews);
-  const control = readControlStatus(batch);
   return {
     offset: record.offset,
     kind: batch.control ? 'control' : 'data',
@@ -317,15 +337,16 @@ function decodeRecord(
  * `endOffset`.
  */
 function simulateConsumer(
-  batches: readonly InspectedBatch[],
+  batches: readonly ListedBatch[],
   { logStartOffset }: { readonly logStartOffset: number },
-  isDelivered: (batch: InspectedBatch) => boolean,
+  isDelivered: (batch: ListedBatch) => boolean,
   endOffset: number,
 ): ConsumerReport {
-  const offsets = batches
-    .filter((batch) => !batch.control && isDelivered(batch))
-    .flatMap(({ records }) => records.map(({ offset }) => offset))
-    .filter((offset) => offset >= logStartOffset && offset < endOffset);
+  const offsets: number[] = [];
+  for (const batch of batches)
+    if (!batch.header.control && isDelivered(batch))
+      for (const offset of batch.offsets)
+        if (offset >= logStartOffset && offset < endOffset) offsets.push(offset);
   return { endOffset, position: endOffset, error: null, offsets };
 }
 
@@ -353,27 +374,27 @@ export interface ControlRecordStatus {
 }
 
 /** Returns the transactions of decoded batches, ordered by first offset, and the transaction of each batch. */
-function collectTransactions(batches: readonly InspectedBatch[]): {
+function collectTransactions(batches: readonly ListedBatch[]): {
   readonly transactions: readonly InspectedTransaction[];
-  readonly byBatch: ReadonlyMap<InspectedBatch, ScannedTransaction>;
+  readonly byBatch: ReadonlyMap<ListedBatch, ScannedTransaction>;
   readonly firstUnstableOffset: number | undefined;
 } {
   const tracker = new TransactionTracker();
-  const byBatch = new Map<InspectedBatch, ScannedTransaction>();
-  const lastBatches = new Map<ScannedTransaction, InspectedBatch>();
+  const byBatch = new Map<ListedBatch, ScannedTransaction>();
+  const lastBatches = new Map<ScannedTransaction, ListedBatch>();
   for (const batch of batches) {
-    const { producerId, records } = batch;
+    const { producerId, epoch, baseOffset, transactional, control } = batch.header;
     // Use the offsets of the records that survived compaction as the batch's range, because the report lists only those
     // records.
     const header = {
       producerId,
-      producerEpoch: batch.epoch,
-      baseOffset: records[0]?.offset ?? batch.baseOffset,
-      lastOffset: records.at(-1)?.offset ?? batch.baseOffset,
-      isTransactional: batch.transactional,
-      isControl: batch.control,
+      producerEpoch: epoch,
+      baseOffset: batch.offsets[0] ?? baseOffset,
+      lastOffset: batch.offsets.at(-1) ?? baseOffset,
+      isTransactional: transactional,
+      isControl: control,
     };
-    const transaction = tracker.add(header, records.length, readControlStatus(batch)?.marker);
+    const transaction = tracker.add(header, batch.offsets.length, batch.status?.marker);
     if (transaction === undefined) continue;
     byBatch.set(batch, transaction);
     lastBatches.set(transaction, batch);
@@ -387,19 +408,15 @@ function collectTransactions(batches: readonly InspectedBatch[]): {
       lastDataOffset: lastOffset,
       outcome,
       markerOffset,
-      markerEpoch: last.control ? last.epoch : null,
-      coordinatorEpoch: readControlStatus(last)?.coordinatorEpoch ?? null,
+      markerEpoch: last.header.control ? last.header.epoch : null,
+      coordinatorEpoch: last.status?.coordinatorEpoch ?? null,
     }),
   );
   return { transactions, byBatch, firstUnstableOffset: tracker.firstUnstableOffset };
 }
 
-/**
- * Decodes a batch's control record. Returns undefined for data batches and for control batches that compaction emptied.
- */
-export function readControlStatus(batch: InspectedBatch): ControlRecordStatus | undefined {
-  const record = batch.records[0];
-  if (!batch.control || record === undefined) return undefined;
+/** Decodes the record of a control batch. */
+export function readControlStatus(record: InspectedRecord): ControlRecordStatus {
   const { name, type } = readControlKey(record.key);
   if (name !== 'COMMIT' && name !== 'ABORT')
     return { verdict: `control-${name === 'UNKNOWN' ? type : name}`, coordinatorEpoch: null };

@@ -5,7 +5,6 @@
  * that a spreadsheet would run as a formula gets a leading apostrophe, so only JSON is exact.
  */
 
-import { stringify } from 'csv-stringify/sync';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
@@ -54,8 +53,10 @@ interface ExportedRecord {
 
 type Encoding = 'utf8' | 'base64' | 'marker' | 'null';
 
-/** Approximate number of characters per output chunk. */
+/** The number of characters of a long text that are escaped at a time. */
 const CHUNK_SIZE = 256 * 1024;
+/** Approximate characters per output chunk. A longer one would keep its many small strings alive until the garbage collector has to move them. */
+const OUTPUT_CHUNK_SIZE = 32 * 1024;
 /** Number of records between checks for yielding to the event loop. */
 const RECORDS_PER_YIELD = 200;
 
@@ -114,7 +115,7 @@ export async function* exportRecords(options: RecordExportOptions): AsyncGenerat
       isFirst = false;
       for (const piece of format === 'csv' ? formatCsvRow(exported) : formatJsonObject(exported)) {
         lines += piece;
-        if (lines.length < CHUNK_SIZE) continue;
+        if (lines.length < OUTPUT_CHUNK_SIZE) continue;
         yield Buffer.from(lines);
         lines = '';
         await task.yieldIfDue();
@@ -165,7 +166,7 @@ function toExportedRecord(
   record: InspectedRecord,
   outcomes: TransactionOutcomes,
 ): ExportedRecord {
-  const control = batch.control ? readControlStatus({ ...batch, records: [record] }) : undefined;
+  const control = batch.control ? readControlStatus(record) : undefined;
   const transaction = batch.control
     ? outcomes.findByMarker(batch.producerId, record.offset)
     : batch.transactional
@@ -198,7 +199,7 @@ const MARKER_KEYS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Fast pre-check for binary data: control characters, or the replacement character that invalid UTF-8 decodes to. */
-const POSSIBLY_BINARY = /[\p{Cc}\ufffd]/u;
+const POSSIBLY_BINARY = /[^ -~\u00a0-\ufffc]/;
 const NOT_TEXT = /(?![\t\n\r])\p{Cc}/u;
 
 function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
@@ -209,20 +210,37 @@ function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
     : [text, 'utf8'];
 }
 
-/** By default, a lone CR or LF is not quoted when rows end in CRLF. */
-const CSV_OPTIONS = { record_delimiter: 'windows', quoted_match: /[\r\n]/, escape_formulas: true } as const;
+/** The first characters of a text that a spreadsheet runs as a formula, including their full-width forms. */
+const FORMULA_START = /^[=+\-@\t\r＝＋－＠]/;
+const NEEDS_QUOTES = /[",\r\n]/;
 
-/** Yields a record as a CSV row in `COLUMNS` order. */
+function escapeFormula(text: string): string {
+  return FORMULA_START.test(text) ? `'${text}` : text;
+}
+
+function quoteCsv(text: string): string {
+  return `"${text.replace(/"/g, '""')}"`;
+}
+
+function formatCsvCell(cell: string | null): string {
+  if (cell === null) return '';
+  return NEEDS_QUOTES.test(cell) ? quoteCsv(escapeFormula(cell)) : escapeFormula(cell);
+}
+
+/** Yields a record as a CSV row in `COLUMNS` order. A CSV library's options cost more per cell than the rest of the export. */
 function* formatCsvRow(record: ExportedRecord): Generator<string, void> {
-  const cells = COLUMNS.map((column) =>
-    column === 'headers' ? JSON.stringify(record.headers) : record[column],
-  );
-  if (!cells.some(isLongText)) return yield stringify([cells], CSV_OPTIONS);
-  const quote = (piece: string, isFirst: boolean): string =>
-    stringify([[piece]], { quoted: true, eof: false, escape_formulas: isFirst });
+  const { offset, timestamp, verdict, producerId, epoch, sequence, key, keyEncoding, value, valueEncoding } =
+    record;
+  const headers = record.headers.length === 0 ? '[]' : JSON.stringify(record.headers);
+  // Only the key, the value and the headers can need escaping.
+  const start = `${offset},${timestamp},${verdict},${producerId},${epoch},${sequence},${record.transactionFirstOffset ?? ''},${record.markerOffset ?? ''},`;
+  if (!isLongText(key) && !isLongText(value) && headers.length <= CHUNK_SIZE)
+    return yield `${start}${formatCsvCell(key)},${keyEncoding},${formatCsvCell(value)},${valueEncoding},${formatCsvCell(headers)}\r\n`;
+  yield start;
+  const cells = [key, keyEncoding, value, valueEncoding, headers];
   for (const [index, cell] of cells.entries()) {
-    if (isLongText(cell)) yield* quoteInPieces(cell, quote);
-    else yield stringify([[cell]], { ...CSV_OPTIONS, eof: false });
+    if (isLongText(cell)) yield* quoteInPieces(escapeFormula(cell), quoteCsv);
+    else yield formatCsvCell(cell);
     yield index === cells.length - 1 ? '\r\n' : ',';
   }
 }
@@ -246,15 +264,12 @@ function isLongText(cell: unknown): cell is string {
  * Yields a long text as one quoted string. Escaping it at once would block, and take many times its size in memory.
  * @param quote Returns a piece escaped and in double quotes.
  */
-function* quoteInPieces(
-  text: string,
-  quote: (piece: string, isFirst: boolean) => string,
-): Generator<string, void> {
+function* quoteInPieces(text: string, quote: (piece: string) => string): Generator<string, void> {
   yield '"';
   for (let start = 0; start < text.length;) {
     // Keep a surrogate pair in one piece.
     const end = start + CHUNK_SIZE + Number((text.codePointAt(start + CHUNK_SIZE - 1) ?? 0) > 0xffff);
-    yield quote(text.slice(start, end), start === 0).slice(1, -1);
+    yield quote(text.slice(start, end)).slice(1, -1);
     start = end;
   }
   yield '"';

@@ -40,7 +40,7 @@ export class DataDirectoryReader {
     for (const { segments } of findPartitions(this.#disk, `${this.#directory}/${partitionDirectory}`)) {
       for (const { path, baseOffset } of segments) {
         for await (const batch of decodeSegment(this.#disk.open(path, 'read'), baseOffset))
-          batches.push(await loadRecords(batch));
+          batches.push(loadRecords(batch));
       }
     }
     return batches;

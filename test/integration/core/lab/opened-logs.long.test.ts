@@ -332,7 +332,9 @@ describe('corruption in an opened log', () => {
       expect(report.damage).toContain('byte');
       expect(report.behindDamage).toMatchObject({ segment: second?.baseOffset, position: 0 });
       expect(report.behindDamage?.records[0]?.offset).toBe(second?.baseOffset);
-      expect(renderPartition(report)).toContain(`reading resumes at offset ${second?.baseOffset}`);
+      expect([...renderPartition(report)].join('\n')).toContain(
+        `reading resumes at offset ${second?.baseOffset}`,
+      );
     }
   });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { escapeForTerminal } from '#core/base/escape-unprintable.ts';
+import { escapeForTerminal, escapeUnprintable } from '#core/base/escape-unprintable.ts';
 
 test('escapes terminal control characters and preserves newlines and tabs', () => {
   expect(escapeForTerminal('payload: \u001b]0;owned\u0007\r한국어\nnext\t\u009b2J \u202etxt\n')).toBe(
@@ -12,4 +12,11 @@ test('preserves the value of JSON for every UTF-16 code unit, also after a backs
   const escaped = escapeForTerminal(JSON.stringify(text));
   expect(escaped).not.toMatch(/[\p{Cc}\u202e]/u);
   expect(JSON.parse(escaped)).toBe(text);
+});
+
+test('escapes the same characters in a line and in a whole output', () => {
+  const line = Array.from({ length: 0x10000 }, (_, code) => String.fromCharCode(code))
+    .join('')
+    .replace(/[\t\n]/g, '');
+  expect(escapeForTerminal(line)).toBe(escapeUnprintable(line));
 });

@@ -37,7 +37,7 @@ function writeLogs(topics: { readonly [topic: string]: readonly Written[] }): st
 
 async function render(directory: string, topic: string): Promise<readonly string[]> {
   for await (const report of inspect(disk, directory, undefined, { decodesPayloads: true }))
-    if (report.topic === topic) return renderPartition(report).match(/(?<= value ).*/g) ?? [];
+    if (report.topic === topic) return [...renderPartition(report)].join('\n').match(/(?<= value ).*/g) ?? [];
   return [];
 }
 

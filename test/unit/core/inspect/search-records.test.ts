@@ -20,7 +20,7 @@ async function render(fixture: string): Promise<string> {
   for await (const report of inspect(disk, fixturePath(`kafka-directories/${fixture}`), undefined, {
     decodesPayloads: true,
   }))
-    text += renderPartition(report);
+    text += [...renderPartition(report)].join('\n');
   return text;
 }
 
@@ -82,7 +82,9 @@ test.each([
   expect.assertions(2);
   for await (const report of inspect(disk, fixturePath(fixture))) {
     const records = report.records.map((record) => ({ ...record, key, value: key }));
-    expect(renderPartition({ ...report, records })).toContain(` key ${printed} value ${printed}\n`);
+    expect([...renderPartition({ ...report, records })].join('\n')).toContain(
+      ` key ${printed} value ${printed}\n`,
+    );
   }
   const found = await search(fixture, 'abort');
   const matches = found.matches.map((match) => ({ ...match, key }));
@@ -98,7 +100,9 @@ test.each([
   for await (const report of inspect(disk, fixturePath('log-dirs/txn-basic/data/orders-0'))) {
     const records = report.records.map((record) => ({ ...record, timestamp }));
     for (const status of ['committed', 'marker-commit'])
-      expect(renderPartition({ ...report, records })).toMatch(new RegExp(`\\d  ${printed} +${status} `));
+      expect([...renderPartition({ ...report, records })].join('\n')).toMatch(
+        new RegExp(`\\d  ${printed} +${status} `),
+      );
   }
 });
 
