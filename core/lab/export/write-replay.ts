@@ -26,6 +26,7 @@ export const FIGURE_BYTES_MAX = 8_000_000;
 export const LANES_MAX = 32;
 /** A keyframe passes too quickly to be scrolled, so it needs only the records that fit on screen. */
 const KEYFRAME_RECORDS = 24;
+const NO_SCENE: ReplayStep['scene'] = { diagram: 'lanes', atMs: 0, panels: [] };
 const DATA_START_TAG = '<script type="application/json" id="replay">';
 
 /** The contents of a replay page. */
@@ -101,19 +102,14 @@ async function drawSteps(
     const seek = (at = seq) => getSource(at);
     const fitted = await readFitting(bytesMax, task, (recordsMax) => readScene(seek, figure, recordsMax));
     const previous = steps[drawn.length - 1] ?? null;
-    const moving = fitted && {
-      ...fitted,
-      motion: await readMotion(seek, figure, previous, KEYFRAME_RECORDS),
-    };
-    const scene = moving && measureJson(moving) <= bytesMax ? moving : fitted;
-    const step: ReplayStep = {
-      seq,
-      narration,
-      recipe: findStepRecipe(told, recipes),
-      scene: scene ?? { diagram: 'lanes', atMs: 0, panels: [] },
-    };
-    drawn.push(step);
-    bytesLeft -= measureJson(step);
+    const motion = fitted && (await readMotion(seek, figure, previous, KEYFRAME_RECORDS));
+    // A scene is large, so it is serialised only once to be measured.
+    const motionBytes = motion ? measureJson({ motion }) - '}'.length : 0;
+    const isMoving = fitted !== undefined && fitted.bytes + motionBytes <= bytesMax;
+    const { view: scene, bytes } = fitted ?? { view: NO_SCENE, bytes: measureJson(NO_SCENE) };
+    const step = { seq, narration, recipe: findStepRecipe(told, recipes) };
+    drawn.push({ ...step, scene: isMoving ? { ...scene, motion } : scene });
+    bytesLeft -= measureJson({ ...step, scene: {} }) - '{}'.length + bytes + (isMoving ? motionBytes : 0);
   }
   return drawn;
 }
@@ -123,12 +119,12 @@ async function readFitting<View>(
   bytesMax: number,
   task: Task,
   read: (recordsMax: number) => Promise<View>,
-): Promise<View | undefined> {
+): Promise<{ readonly view: View; readonly bytes: number } | undefined> {
   for (let recordsMax = LANE_RECORDS; recordsMax > 0; recordsMax = Math.floor(recordsMax / 4)) {
     const view = await read(recordsMax);
     const bytes = measureJson(view);
     await task.yieldIfDue(bytes);
-    if (bytes <= bytesMax) return view;
+    if (bytes <= bytesMax) return { view, bytes };
   }
   return undefined;
 }
@@ -171,7 +167,7 @@ async function drawLogs(
     const lane = await readFitting(FIGURE_BYTES_MAX / wanted.length, task, (recordsMax) =>
       readLogLane(logs, view, { ...selection, recordsMax }, task),
     );
-    if (lane !== undefined) lanes.push(lane);
+    if (lane !== undefined) lanes.push(lane.view);
   }
   const step: Omit<ReplayStep, 'seq'> = {
     narration: null,

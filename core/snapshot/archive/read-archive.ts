@@ -25,7 +25,7 @@ import { checkSkipped } from './stored-checks.ts';
 import { readScenario } from './stored-scenario.ts';
 import { parseStory, readStory } from './stored-story.ts';
 import { readLines } from './text-entry.ts';
-import { readTimeline } from './timeline.ts';
+import { readTimeline, type TimelineLine } from './timeline.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from './verify-logs.ts';
 
 /** Typical file system block size, in bytes. */
@@ -78,11 +78,15 @@ async function verifyEntries(reader: ZipReader, task: Task): Promise<void> {
   }
 }
 
+/** The valid events of an archive. */
+export type ArchiveEvents = Readonly<Record<'lines' | 'baseline', readonly TimelineLine[]>>;
+
 /** The contents of an extracted and verified archive. */
 export interface VerifiedArchive extends VerifiedLogs {
   readonly manifest: SnapshotManifest;
   readonly scenario: SnapshotScenario | null;
   readonly story: Story | null;
+  readonly events: ArchiveEvents;
 }
 
 /**
@@ -92,11 +96,17 @@ export interface VerifiedArchive extends VerifiedLogs {
 export async function openArchive(archive: ArchiveSource, folder: string): Promise<VerifiedArchive> {
   const { disk, task } = archive;
   const stored = await extractArchive(archive, folder);
-  const historyChecks = await verifyHistory(disk, folder, { manifest: stored, task });
+  const { events, checks: historyChecks } = await verifyHistory(disk, folder, { manifest: stored, task });
   const { scenario, checks } = await readScenario(disk, folder, task);
   const { story, checks: storyChecks } = readStory(disk, folder);
   const manifest = { ...stored, checks: [...stored.checks, ...historyChecks, ...checks, ...storyChecks] };
-  return { ...(await verifyExtractedLogs(disk, folder, { manifest, task })), manifest, scenario, story };
+  return {
+    ...(await verifyExtractedLogs(disk, folder, { manifest, task })),
+    manifest,
+    scenario,
+    story,
+    events,
+  };
 }
 
 /**
@@ -285,8 +295,8 @@ async function readWhole(reader: ZipReader, name: keyof typeof ENTRY_BYTES_MAX):
 }
 
 /**
- * Verifies the number of timeline events and captured packets in the snapshot extracted to `folder`, and returns a check if
- * events are skipped.
+ * Verifies the number of timeline events and captured packets in the snapshot extracted to `folder`, and returns the events, with a
+ * check if any are skipped.
  * @throws {InvalidSnapshotError} If a count exceeds its limit or differs from the manifest.
  * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
  */
@@ -294,24 +304,25 @@ export async function verifyHistory(
   disk: Disk,
   folder: string,
   { manifest, task }: { readonly manifest: SnapshotManifest; readonly task: Task },
-): Promise<readonly SnapshotCheck[]> {
-  let [lines, skipped, packets] = [0, 0, 0];
-  for await (const event of readTimeline(disk, folder, task)) {
-    lines++;
-    if (event === null) skipped++;
-  }
+): Promise<{ readonly events: ArchiveEvents; readonly checks: readonly SnapshotCheck[] }> {
+  const read = async (name: (typeof ARCHIVE_FILES)['timeline' | 'baseline']) => {
+    const all = [];
+    for await (const event of readTimeline(disk, folder, task, name)) all.push(event);
+    const valid = all.filter((event) => event !== null);
+    return { count: all.length, valid, checks: checkSkipped(name, all.length - valid.length) };
+  };
+  const timeline = await read(ARCHIVE_FILES.timeline);
+  let packets = 0;
   for await (const _ of readPackets(disk, `${folder}/${ARCHIVE_FILES.frames}`, task)) packets++;
   for (const [key, file, declared, found] of [
-    ['snapshot.eventCount', ARCHIVE_FILES.timeline, manifest.timeline.events, lines],
+    ['snapshot.eventCount', ARCHIVE_FILES.timeline, manifest.timeline.events, timeline.count],
     ['snapshot.packetCount', ARCHIVE_FILES.frames, manifest.frames.packets, packets],
   ] as const) {
     if (found !== declared) throw new InvalidSnapshotError(snapshotMessage(key, { declared, file, found }));
   }
-  let skippedInBaseline = 0;
-  for await (const event of readTimeline(disk, folder, task, ARCHIVE_FILES.baseline))
-    if (event === null) skippedInBaseline++;
-  return [
-    ...checkSkipped(ARCHIVE_FILES.timeline, skipped),
-    ...checkSkipped(ARCHIVE_FILES.baseline, skippedInBaseline),
-  ];
+  const baseline = await read(ARCHIVE_FILES.baseline);
+  return {
+    events: { lines: timeline.valid, baseline: baseline.valid },
+    checks: [...timeline.checks, ...baseline.checks],
+  };
 }

@@ -59,8 +59,8 @@ export async function* readLines(
 }
 
 /** Parses JSON. Returns undefined if it is malformed, nested too deeply or has too many values. */
-export function tryParseJson(bytes: Buffer): unknown {
-  if (countJsonValues(bytes) === Infinity) return undefined;
+export function tryParseJson(bytes: Buffer, values = countJsonValues(bytes)): unknown {
+  if (values === Infinity) return undefined;
   try {
     return JSON.parse(bytes.toString('utf8'));
   } catch {

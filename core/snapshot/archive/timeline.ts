@@ -133,7 +133,7 @@ export async function* readTimeline(
     const values = line === null ? Infinity : countJsonValues(line);
     const isWithinLimit = line !== null && values <= valuesLeft;
     if (isWithinLimit) valuesLeft -= values;
-    const event = isWithinLimit ? toTimelineLine(tryParseJson(line)) : undefined;
+    const event = isWithinLimit ? toTimelineLine(tryParseJson(line, values)) : undefined;
     const isValid = event !== undefined && (event.seq > lastSeq || name === ARCHIVE_FILES.baseline);
     if (isValid) lastSeq = event.seq;
     yield isValid ? event : null;

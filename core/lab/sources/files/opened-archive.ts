@@ -7,13 +7,12 @@ import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts'
 import type { Story } from '#core/lab-api/views/story-views.ts';
 import { ARCHIVE_FILES, toListEntry } from '#core/snapshot/archive/entries.ts';
 import { readListFile } from '#core/snapshot/archive/list-file.ts';
-import type { VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
+import type { ArchiveEvents, VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
 import {
   type LoadedExperiment,
   loadLists,
   readExperimentFile,
 } from '#core/snapshot/archive/stored-experiment.ts';
-import { readTimeline } from '#core/snapshot/archive/timeline.ts';
 import { extractFrames } from '#core/snapshot/capture/packet-capture.ts';
 import type { Recording } from '../recording.ts';
 import { restoreRecording } from './restore-recording.ts';
@@ -27,6 +26,7 @@ export class OpenedArchive {
   /** The stored story, or null if there is no valid one. */
   readonly story: Story | null;
   readonly #disk: Disk;
+  readonly #events: ArchiveEvents;
   readonly #missingExperiment: MissingReason;
   #experiment: LoadedExperiment | undefined;
 
@@ -37,9 +37,10 @@ export class OpenedArchive {
       path,
       ...file
     }: Pick<SnapshotArchiveView, 'archiveId' | 'name' | 'sizeBytes'> & { readonly path: string },
-    { manifest, statusCounts, checks, corruptions, scenario, story }: VerifiedArchive,
+    { manifest, statusCounts, checks, corruptions, scenario, story, events }: VerifiedArchive,
   ) {
     this.#disk = disk;
+    this.#events = events;
     this.#missingExperiment = manifest.missingExperiment ?? 'older';
     this.folder = folder;
     this.story = story;
@@ -84,15 +85,8 @@ export class OpenedArchive {
 
   /** Returns the recorded events and requests, or null if the archive contains no timeline. */
   async readRecording(task: YieldingTask): Promise<Recording | null> {
-    const read = async (name: Parameters<typeof readTimeline>[3]) => {
-      const lines = [];
-      for await (const line of readTimeline(this.#disk, this.folder, task, name))
-        if (line !== null) lines.push(line);
-      return lines;
-    };
-    const lines = await read(ARCHIVE_FILES.timeline);
+    const { lines, baseline } = this.#events;
     if (lines.length === 0) return null;
-    const baseline = await read(ARCHIVE_FILES.baseline);
     const captured = await extractFrames(this.#disk, `${this.folder}/${ARCHIVE_FILES.frames}`, task);
     const { checks, selection } = this.view;
     const isCut = selection.fromMs !== null && baseline.length > 0;

@@ -40,7 +40,8 @@ export async function readMotion(
     return view && !view.protocol?.hasStops ? view.messages : [];
   };
   // A system view has no messages under load, and a message that waits does not travel.
-  if (diagram === 'system' && (await listMessages(seq)).length === 0) return motion;
+  const last = await listMessages(seq);
+  if (diagram === 'system' && last.length === 0) return motion;
   const created = panel.topics.map(
     (topic) => history.partitions.find({ topic, partition: 0 }, seq)?.createdSeq ?? 0,
   );
@@ -49,7 +50,7 @@ export async function readMotion(
   const earlier = toEarlierFigure(figure, previous.figure);
   // A view lists only the latest messages, so the search runs backwards.
   for (let at = seq, count = 0; count < 2 * KEYFRAMES_MAX && keyframes.length < KEYFRAMES_MAX; count++) {
-    const latest = await listMessages(at);
+    const latest = at === seq ? last : await listMessages(at);
     const sentSeq = latest.at(-1)?.seq ?? 0;
     const changeSeq = Math.max(sentSeq, changes.findLast((entry) => entry.seq <= at)?.seq ?? 0);
     if (changeSeq <= afterSeq) break;
