@@ -32,6 +32,10 @@ export interface ArchiveCodecs {
     format: string,
     options?: { readonly level?: number },
   ) => TransformStream;
+  /** Compresses a few KiB as raw deflate, without the round trips to another thread that a stream makes. */
+  deflate(bytes: Buffer, level: number): Buffer;
+  /** The inverse of `deflate`. Throws where an `Inflater` rejects. */
+  inflate(bytes: Buffer): Buffer;
   inflater(): Inflater;
   /** Yields the entries of a tar archive. Throws the error of `input`, or a plain `Error` if the archive is malformed. */
   readTar(input: AsyncIterable<Buffer>, isGzip: boolean): AsyncIterable<ArchiveEntry>;

@@ -3,6 +3,10 @@ import zlib from 'node:zlib';
 import type { ArchiveCodecs, Digest, Inflater } from '#core/base/archive-codecs.ts';
 import { readTar } from './read-tar.ts';
 
+/** A stream returns from the thread pool whenever its output buffer is full, by default after 16 KiB. */
+const OUTPUT_CHUNK_SIZE = 256 * 1024;
+const TRAILING_BYTES = 'trailing bytes after the deflate stream';
+
 /** A promise-based wrapper that processes a zlib stream one chunk at a time. */
 class ChunkedZlibStream {
   readonly #stream: zlib.DeflateRaw | zlib.InflateRaw;
@@ -63,7 +67,7 @@ class ChunkedZlibStream {
 }
 
 class NodeInflater implements Inflater {
-  readonly #stream = new ChunkedZlibStream(zlib.createInflateRaw());
+  readonly #stream = new ChunkedZlibStream(zlib.createInflateRaw({ chunkSize: OUTPUT_CHUNK_SIZE }));
   #bytesPushed = 0;
 
   push(bytes: Buffer): Promise<Buffer> {
@@ -73,8 +77,7 @@ class NodeInflater implements Inflater {
 
   async end(): Promise<Buffer> {
     const rest = await this.#stream.end();
-    if (this.#stream.bytesConsumed !== this.#bytesPushed)
-      throw new Error('trailing bytes after the deflate stream');
+    if (this.#stream.bytesConsumed !== this.#bytesPushed) throw new Error(TRAILING_BYTES);
     return rest;
   }
 
@@ -85,7 +88,7 @@ class NodeInflater implements Inflater {
 
 class DeflateStream extends TransformStream<Buffer, Buffer> {
   constructor(_format: string, { level }: { readonly level?: number } = {}) {
-    const stream = new ChunkedZlibStream(zlib.createDeflateRaw({ level }));
+    const stream = new ChunkedZlibStream(zlib.createDeflateRaw({ level, chunkSize: OUTPUT_CHUNK_SIZE }));
     super({
       transform: async (chunk, controller) => controller.enqueue(await stream.push(chunk)),
       flush: async (controller) => controller.enqueue(await stream.end()),
@@ -97,6 +100,20 @@ class DeflateStream extends TransformStream<Buffer, Buffer> {
 export class NodeArchiveCodecs implements ArchiveCodecs {
   readonly DeflateStream = DeflateStream;
   readonly readTar = readTar;
+
+  deflate(bytes: Buffer, level: number): Buffer {
+    return zlib.deflateRawSync(bytes, { level });
+  }
+
+  inflate(bytes: Buffer): Buffer {
+    // Node's types omit the result of the option `info`.
+    const { buffer, engine } = zlib.inflateRawSync(bytes, { info: true }) as unknown as {
+      buffer: Buffer;
+      engine: zlib.Zlib;
+    };
+    if (engine.bytesWritten !== bytes.length) throw new Error(TRAILING_BYTES);
+    return buffer;
+  }
 
   inflater(): Inflater {
     return new NodeInflater();

@@ -18,8 +18,11 @@ import { zipMessage } from './zip-messages.ts';
 const HEADER_BYTES_MAX = 256 * 1024 * 1024;
 /** Compressed bytes per read. Small, because a chunk can inflate to a thousand times its size. */
 const CHUNK_SIZE = 16 * 1024;
+/** An entry with up to this many compressed bytes is inflated at once. */
+const SMALL_ENTRY_BYTES_MAX = 4 * 1024;
 const STORED_CHUNK_SIZE = 256 * 1024;
-const METHOD = { stored: 0, deflated: 8 };
+/** The numbers of the compression methods. */
+export const METHOD = { stored: 0, deflated: 8 };
 /** General purpose flags for traditional, strong and central directory encryption. */
 const ENCRYPTION_FLAGS = 0x2041;
 const CENTRAL_HEADER = { signature: 0x02014b50, size: 46 };
@@ -110,7 +113,8 @@ export class ZipReader {
     position,
     compressedBytes,
   }: ZipEntry): AsyncGenerator<Buffer, void> {
-    const inflater = isDeflated ? this.#codecs.inflater() : undefined;
+    const isSmall = isDeflated && compressedBytes <= SMALL_ENTRY_BYTES_MAX;
+    const inflater = isDeflated && !isSmall ? this.#codecs.inflater() : undefined;
     const chunkSize = isDeflated ? CHUNK_SIZE : STORED_CHUNK_SIZE;
     const buffer = Buffer.allocUnsafe(Math.min(chunkSize, compressedBytes));
     const reject = (error: Error): never => {
@@ -118,6 +122,8 @@ export class ZipReader {
         zipMessage('zip.corruptData', { name: quoteName(name), reason: error.message }),
       );
     };
+    const inflate = async (bytes: Buffer) => this.#codecs.inflate(bytes);
+    if (isSmall) return yield await inflate(readBytes(this.#file, position, compressedBytes)).catch(reject);
     try {
       for (let done = 0; done < compressedBytes; done += chunkSize) {
         const length = Math.min(chunkSize, compressedBytes - done);

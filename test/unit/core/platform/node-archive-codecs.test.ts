@@ -34,3 +34,11 @@ describe('streaming inflate', () => {
     inflater.close();
   });
 });
+
+it('rejects trailing bytes and truncated input when it inflates at once', () => {
+  const codecs = new NodeArchiveCodecs();
+  const compressed = codecs.deflate(Buffer.from('contents'), 4);
+  expect(codecs.inflate(compressed).toString()).toBe('contents');
+  expect(() => codecs.inflate(Buffer.concat([compressed, Buffer.from('behind')]))).toThrow('trailing bytes');
+  expect(() => codecs.inflate(compressed.subarray(0, -2))).toThrow('unexpected end of file');
+});

@@ -225,7 +225,7 @@ describe('extraction of an untrusted snapshot archive', () => {
       end,
     ]);
     writeFileSync(harness.path('lie.fence'), inconsistent);
-    expect(await expectRejection('lie.fence')).toContain('trailing central directory data');
+    expect(await expectRejection('lie.fence')).toContain('mismatched zip64 end of central directory');
   });
 
   it('rejects a duplicate ZIP64 extra field', async () => {

@@ -1,4 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
+import { text as readText } from 'node:stream/consumers';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
@@ -41,6 +42,23 @@ test('writes compressed and uncompressed entries from a source that reuses its b
   );
   // Reading checks the size and CRC-32.
   for (const entry of reader.entries) for await (const _ of reader.read(entry));
+});
+
+test('writes and reads many small entries without a zlib stream or a write for each', async () => {
+  const { harness, file, zip } = await createZip();
+  const write = vi.spyOn(file, 'writeAsync');
+  const inflater = vi.spyOn(harness.codecs, 'inflater');
+  const texts = Array.from({ length: 100 }, (_, i) => 'entry '.repeat(i));
+  for (const [i, text] of texts.entries())
+    await zip.add({ name: `${i}`, modifiedMs: 0, contents: [Buffer.from(text)] });
+  await zip.finish();
+
+  const limits = { entriesMax: texts.length, bytesMax: Infinity, yieldIfDue: () => undefined };
+  const reader = await ZipReader.open(file, harness.codecs, limits);
+  const read = await Promise.all(reader.entries.map((entry) => readText(reader.read(entry))));
+  expect(read).toEqual(texts);
+  expect(write).toHaveBeenCalledOnce();
+  expect(inflater).not.toHaveBeenCalled();
 });
 
 test.each([
