@@ -11,7 +11,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { resolveUserEnvironment } from './login-path.ts';
 
-const JAVA_VERSION_MIN = 17;
+const JAVA_VERSION_MIN = 25;
 const JAVA_TIMEOUT_MS = 20_000;
 
 const isProject = (directory: string) => existsSync(join(directory, 'pom.xml'));

@@ -237,7 +237,7 @@ export const labContract = {
       killPoint: optional(pipe(string(), maxLength(100))),
     }),
   ).returns<LessonRunView>(),
-  /** Returns whether Java 17 or newer is on the user's PATH, the user's home directory, and the projects that were saved before. */
+  /** Returns whether Java 25 or newer is on the user's PATH, the user's home directory, and the projects that were saved before. */
   'lessons.describeComputer': query(noInput).returns<{
     readonly hasJava: boolean;
     readonly homeDirectory: string;

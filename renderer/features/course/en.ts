@@ -105,7 +105,7 @@ export const courseEn = {
   'program.open': 'Whole program',
   'program.title': 'The example {project}',
   'program.needs':
-    'To run this project, you need JDK 17 or newer (adoptium.net) and Maven (maven.apache.org). You can follow the course without them.',
+    'To run this project, you need JDK 25 or newer (adoptium.net) and Maven 3.10 or newer (maven.apache.org). You can follow the course without them.',
   'program.readme': 'The project’s README.md explains how to build and run it.',
   'program.choice': 'Program',
   'program.producer': 'Producer',
@@ -147,9 +147,9 @@ export const courseEn = {
   'ending.link': 'Test a real program',
   'ending.about':
     'The programs of the last chapter are complete Maven projects. Save one, build it, and let Verify test it with faults.',
-  'ending.noJava': 'Java 17 or newer was not found',
+  'ending.noJava': 'Java 25 or newer was not found',
   'ending.install':
-    'Install a JDK from adoptium.net and Maven from maven.apache.org, and start Fencepost again. Until then, you can verify a bundled application that has a bug. It needs neither.',
+    'Install JDK 25 from adoptium.net and Maven 3.10 from maven.apache.org, and start Fencepost again. Until then, you can verify a bundled application that has a bug. It needs neither.',
   'ending.bundled': 'Verify the bundled example',
   'ending.goal': 'Goal',
   'ending.goal.break': 'First, find a bug',
@@ -168,7 +168,7 @@ export const courseEn = {
     'An outbox and an idempotent consumer. Verifying it needs the commands curl and sqlite3.',
   'ending.build.title': '2. Build it',
   'ending.build':
-    'Run this in the saved folder. It needs JDK 17 or newer and Maven, and the first build downloads libraries.',
+    'Run this in the saved folder. It needs JDK 25 and Maven 3.10 or newer, and the first build downloads libraries.',
   'ending.verify.title': '3. Search for a fault',
   'ending.verify.break':
     'Verify needs about two minutes to find a fault that loses an order. It then shows how that happened.',

@@ -106,7 +106,7 @@ export const courseKo: typeof courseEn = {
   'program.open': '전체 프로그램',
   'program.title': '{project} 예제',
   'program.needs':
-    '이 프로젝트를 실행하려면 JDK 17 이상(adoptium.net)과 Maven(maven.apache.org)이 필요합니다. 두 도구가 없어도 학습은 계속할 수 있습니다.',
+    '이 프로젝트를 실행하려면 JDK 25 이상(adoptium.net)과 Maven 3.10 이상(maven.apache.org)이 필요합니다. 두 도구가 없어도 학습은 계속할 수 있습니다.',
   'program.readme': '프로젝트를 빌드하고 실행하는 방법은 README.md에 있습니다.',
   'program.choice': '프로그램',
   'program.producer': '프로듀서',
@@ -146,9 +146,9 @@ export const courseKo: typeof courseEn = {
   'ending.link': '실제 프로그램 검증하기',
   'ending.about':
     '마지막 장의 프로그램은 그대로 빌드되는 Maven 프로젝트입니다. 하나를 저장해 빌드한 뒤, 장애를 견디는지 검증해 보세요.',
-  'ending.noJava': 'Java 17 이상을 찾지 못했습니다',
+  'ending.noJava': 'Java 25 이상을 찾지 못했습니다',
   'ending.install':
-    'adoptium.net에서 JDK를, maven.apache.org에서 Maven을 설치하고 Fencepost를 다시 시작하세요. 설치하지 않아도 버그가 있는 내장 예제는 바로 검증해 볼 수 있습니다.',
+    'adoptium.net에서 JDK 25를, maven.apache.org에서 Maven 3.10을 설치하고 Fencepost를 다시 시작하세요. 설치하지 않아도 버그가 있는 내장 예제는 바로 검증해 볼 수 있습니다.',
   'ending.bundled': '내장 예제 검증하기',
   'ending.goal': '목표',
   'ending.goal.break': '먼저 버그 찾아내기',
@@ -166,7 +166,7 @@ export const courseKo: typeof courseEn = {
     '아웃박스와 멱등 컨슈머를 구현한 예제입니다. 검증하려면 curl과 sqlite3 명령이 필요합니다.',
   'ending.build.title': '2. 빌드',
   'ending.build':
-    '저장한 폴더에서 아래 명령을 실행하세요. JDK 17 이상과 Maven이 필요하며, 처음 빌드할 때는 라이브러리를 내려받습니다.',
+    '저장한 폴더에서 아래 명령을 실행하세요. JDK 25 이상과 Maven 3.10 이상이 필요하며, 처음 빌드할 때는 라이브러리를 내려받습니다.',
   'ending.verify.title': '3. 장애 탐색',
   'ending.verify.break': '2분쯤이면 주문 유실을 일으키는 장애를 찾아내고, 유실된 과정을 보여 줍니다.',
   'ending.verify.pass':

@@ -29,7 +29,7 @@ public class OrderConsumer {
           for (var record : records) process(record);
         } catch (Exception error) {
           // Otherwise, close() would commit the offsets of records that were not processed.
-          for (var partition : records.partitions()) consumer.seek(partition, records.records(partition).get(0).offset());
+          for (var partition : records.partitions()) consumer.seek(partition, records.records(partition).getFirst().offset());
           throw error;
         }
       }
