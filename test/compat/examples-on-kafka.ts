@@ -15,7 +15,7 @@ import { isInShard } from '#core/verify/plan.ts';
 import { assertEqual, CompatHarness } from './own-client/compat-harness.ts';
 import { startKafka } from './support/clusters.ts';
 import { runVerify } from './support/examples.ts';
-import { fetchJars } from './support/java.ts';
+import { fetchJars, SPRING_BOOT } from './support/java.ts';
 
 const KAFKA_PORT = 19284;
 /** Allows for a start of the JVM on a busy machine. */
@@ -33,7 +33,8 @@ const producer = harness.producer();
 const waitUntil = (condition: () => Promise<boolean>) => harness.waitUntil(condition, WAIT_MS);
 
 async function buildDefaultListener(): Promise<string[]> {
-  const jars = `${fetchJars('spring-boot-4.0.0', ['org.springframework.boot:spring-boot-starter-kafka:4.0.0'])}/*`;
+  const starter = `org.springframework.boot:spring-boot-starter-kafka:${SPRING_BOOT}`;
+  const jars = `${fetchJars(`spring-boot-${SPRING_BOOT}`, [starter])}/*`;
   await run('javac', ['-cp', jars, '-d', directory, 'test/compat/java/DefaultListener.java']);
   return ['-cp', `${directory}${delimiter}${jars}`, 'DefaultListener'];
 }

@@ -1,7 +1,7 @@
 /**
  * Runs Fencepost's consumer and the Java consumer in one group, for each rebalance strategy and both join orders.
  * Checks that they share the partitions, that each record is consumed once, and that Fencepost's takes over when Java's
- * leaves. Requires Java 17, and Maven on the first run.
+ * leaves. Requires Java 25, and Maven on the first run.
  *
  *   npx tsx test/compat/own-client-with-java.ts --bootstrap 127.0.0.1:9092
  */

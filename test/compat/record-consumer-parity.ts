@@ -1,5 +1,5 @@
 /**
- * Records what real Java consumers do, as fixtures in test/fixtures/consumer-parity. Needs Java 17, and Maven the first time.
+ * Records what real Java consumers do, as fixtures in test/fixtures/consumer-parity. Needs Java 25, and Maven the first time.
  *
  *   npx tsx test/compat/record-consumer-parity.ts [assignments] [protocols]
  */

@@ -1,5 +1,5 @@
 /**
- * Records what real Java producers do, as fixtures in test/fixtures/producer-parity. Needs Java 17, and Maven the first time.
+ * Records what real Java producers do, as fixtures in test/fixtures/producer-parity. Needs Java 25, and Maven the first time.
  *
  *   npx tsx test/compat/record-producer-parity.ts [settings] [consumers] [keys] [other-keys] [properties] [tables]
  *     [course-keys] [jaas] [consumer-jaas]

@@ -9,10 +9,13 @@ import { promisify } from 'node:util';
 const CACHE = process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache');
 const JAVA = fileURLToPath(new URL('../java/', import.meta.url));
 
-const JAVA_VERSION_MIN = 17;
+const JAVA_VERSION_MIN = 25;
 
 /** The Apache Kafka release that Fencepost follows. */
 export const KAFKA_RELEASE = '4.3.1';
+
+/** The Spring Boot release of the projects in docs/examples. */
+export const SPRING_BOOT = '4.2.1';
 
 /** Returns whether a program is on the PATH. It runs in a shell because Maven is a batch file on Windows. */
 export function isInstalled(program: string, versionOption: string): boolean {
@@ -26,9 +29,8 @@ export function findMissingPrerequisite(): string | undefined {
   if (hasJdk && isInstalled('mvn', '-version')) return undefined;
   return [
     `${hasJdk ? 'Maven' : `JDK ${JAVA_VERSION_MIN} or newer`} was not found. Running Apache Kafka requires a JDK and Maven on the PATH:`,
-    '  Debian, Ubuntu  sudo apt install default-jdk maven',
-    '  macOS           brew install --cask temurin && brew install maven',
-    '  Other systems   https://adoptium.net and https://maven.apache.org/install.html',
+    '  macOS          brew install --cask temurin && brew install maven',
+    '  Other systems  https://adoptium.net and https://maven.apache.org/install.html',
   ].join('\n');
 }
 

@@ -7,7 +7,7 @@ import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { findConfluentKafka, PYTHON } from '../../../support/verify/applications.ts';
-import { fetchJars, KAFKA_RELEASE } from '../../support/java.ts';
+import { fetchJars, KAFKA_RELEASE, SPRING_BOOT } from '../../support/java.ts';
 import type { Program } from '../program.ts';
 import type { Trial } from '../trial.ts';
 
@@ -16,10 +16,9 @@ export const TARGET = 'order-2';
 /** The orders that exist before the program starts. */
 export const ORDERS = ['order-1', TARGET, 'order-3'];
 
-const SPRING_BOOT = '4.0.0';
-const SQLITE = 'org.xerial:sqlite-jdbc:3.50.3.0';
+const SQLITE = 'org.xerial:sqlite-jdbc:3.55.0.0';
 const EXAMPLE = resolve('docs/examples/spring-processor/src/main/java/example');
-/** Node.js 20 has no SQLite. */
+/** For Python, because node:sqlite would block the fault proxy while it waits for a lock. */
 const CONNECT = 'import sqlite3; db = sqlite3.connect("shop.db", 60)';
 const SCHEMA = 'CREATE TABLE invoices (key UNIQUE, id); CREATE TABLE seen (id); CREATE TABLE outbox (id)';
 
