@@ -16,9 +16,10 @@ function stubKeyring({ app }: DesktopWindow, api: 'async' | 'sync', keyTag: 'v10
         encryptString: encrypt,
         decryptString: decrypt,
         isAsyncEncryptionAvailable: async () => isAsync,
-        encryptStringAsync: isAsync ? async (text: string) => encrypt(text) : undefined,
+        encryptStringAsync: async (text: string) => encrypt(text),
         decryptStringAsync: async (bytes: Buffer) => ({ result: decrypt(bytes), shouldReEncrypt: false }),
       });
+      if (!isAsync) Reflect.deleteProperty(safeStorage, 'encryptStringAsync');
     },
     { isAsync: api === 'async', tag: keyTag },
   );
