@@ -265,10 +265,16 @@ export const labContract = {
 
   /**
    * Returns the latest `recordsMax` records and the consumers of each partition. Empty `topics` selects all
-   * non-internal topics or, on a remote cluster, those that the lab created or its processes use.
+   * non-internal topics or, on a remote cluster, those that the lab created or its processes use. With `drawnTopics`, the lanes
+   * of other topics can be `isUnread`, so that the cost does not grow with the lab.
    */
   'lanes.list': query(
-    object({ ...sourceRef, topics: pipe(array(topic), readonly()), recordsMax: integerBetween(1, 5000) }),
+    object({
+      ...sourceRef,
+      topics: pipe(array(topic), readonly()),
+      drawnTopics: optional(pipe(array(topic), readonly())),
+      recordsMax: integerBetween(1, 5000),
+    }),
   ).returns<Sequenced<readonly LaneView[]>>(),
   /** Returns a rejected write with the checks that the broker ran, or null if it is no longer retained. */
   'rejectedWrites.find': query(

@@ -402,8 +402,13 @@ export type ConsumerView = {
   readonly blockingLso: number | null;
 };
 
+/** The default number of offsets at the end of a log that its lane shows, which is more than any window can show at once. */
+export const LANE_RECORDS = 200;
+
 /** A partition as drawn in a lane, with its recent batches, rejected writes and consumers. */
 export type LaneView = PartitionView & {
+  /** True if `batches` is empty because the window has not asked for the topic's records. See `lanes.list`. */
+  readonly isUnread?: boolean;
   /** The first offset that is drawn: that of the first entry in `batches`, or of an offset gap before it. */
   readonly fromOffset: number;
   /** True if a cleaning round was recorded, so that `consumers` may have received records that are gone. */

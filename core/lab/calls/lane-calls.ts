@@ -2,20 +2,22 @@ import { isExternalProcess } from '#core/base/external-process.ts';
 import type { RejectedWrite } from '#core/history/entry.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { listLanes } from '../views/source-lanes.ts';
+import { chooseReadTopics, listLanes } from '../views/source-lanes.ts';
 import { addLaneCauses } from '../views/system/causes.ts';
 import { toRejectedWriteView } from '../views/write-views.ts';
 import type { SourceQueries } from './source-queries.ts';
 
 /** The queries that show partitions as lanes. */
 export const LANE_QUERIES: SourceQueries<'lanes' | 'rejectedWrites'> = {
-  'lanes.list': async ({ topics, recordsMax }, { getSource }) => {
+  'lanes.list': async ({ topics, drawnTopics, recordsMax }, { getSource }) => {
     const source = await getSource();
-    const listAll = () => source.state?.listTopics().map(({ name }) => name) ?? [];
-    if (source.at === PRESENT)
-      for (const topic of topics.length === 0 ? listAll() : topics) source.lab?.watch(topic);
     const { lab, state, lastSeq: seq } = source;
-    const lanes = await listLanes(source, { topics, recordsMax });
+    const readTopics = state && drawnTopics && chooseReadTopics(state, drawnTopics, recordsMax);
+    const listAll = () => state?.listTopics().map(({ name }) => name) ?? [];
+    if (source.at === PRESENT)
+      for (const topic of topics.length === 0 ? listAll() : topics)
+        if (readTopics?.has(topic) ?? true) lab?.watch(topic);
+    const lanes = await listLanes(source, { topics, recordsMax, readTopics });
     // An open recipe shows its cause as its slides do.
     const recipe = lab?.recipes.find(({ endSeq }) => endSeq === undefined);
     return {

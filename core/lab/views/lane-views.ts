@@ -43,13 +43,17 @@ export class LaneViews {
     this.#cache.delete(topic);
   }
 
-  /** Returns a lane that covers the last `recordsMax` records of a partition. */
-  async read(log: ClusterPartition, recordsMax: number, state = this.#source.getState()): Promise<LaneView> {
+  /** Returns a lane that covers the last `recordsMax` records of a partition. With null, it is `isUnread`. */
+  async read(
+    log: ClusterPartition,
+    recordsMax: number | null,
+    state = this.#source.getState(),
+  ): Promise<LaneView> {
     const { logs, history, at } = state;
-    const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
+    const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - (recordsMax ?? 0));
     // Read the offsets before the first `await`, so that they describe the same records as the batches.
     const view = logs.describePartition(log.topicPartition);
-    const batches = await this.#readBatches(log, view, fromOffset, state);
+    const batches = recordsMax === null ? [] : await this.#readBatches(log, view, fromOffset, state);
     const first = Math.min(fromOffset, batches[0]?.slice?.from ?? batches[0]?.baseOffset ?? fromOffset);
     const compactions = history.partitions.find(log.topicPartition, at)?.compactions.values(at) ?? [];
     const rejected = history.rejections.list(log.topicPartition, at).map(toRejectedWriteView);
@@ -59,6 +63,7 @@ export class LaneViews {
     return {
       ...view,
       fromOffset: first,
+      ...(recordsMax === null && { isUnread: true }),
       ...(compactions.length > 0 && { isCompacted: true }),
       batches: batches.map((batch) => unlabel(ignoreLaterMarker(batch, view))),
       rejectedWrites: rejected.map(unlabel),

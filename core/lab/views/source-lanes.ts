@@ -1,16 +1,18 @@
 import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { listUsedTopics } from '#core/history/handlers/processes.ts';
 import { previewTogether } from '#core/inspect/record-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterPartition } from '../sources/cluster.ts';
+import type { LabState } from '../sources/lab-state.ts';
 import type { Source } from '../sources/source.ts';
 import { listLaneMembers } from './consumer-views.ts';
 import { listDuplicates, listRepeatedContents, listWrongCommits } from './write-views.ts';
 
-/** The default number of offsets at the end of a log that its lane shows. */
-export const LANE_RECORDS = 200;
 /** The most lanes in a figure. */
 export const LANES_MAX = 64;
+/** The number of records after which `chooseReadTopics` adds no further topic. It is about what a window shows without scrolling. */
+const UNASKED_RECORDS_MAX = 800;
 
 /** The lanes to read. */
 interface LaneQuery {
@@ -22,19 +24,53 @@ interface LaneQuery {
   readonly partitions?: readonly string[] | undefined;
   readonly recordsMax: number;
   readonly lanesMax?: number;
+  /** If set, the lanes of other topics are `isUnread`. */
+  readonly readTopics?: ReadonlySet<string> | undefined;
+}
+
+/**
+ * Returns the topics whose records a window gets: those that it draws, those of the demo and of the lab's clients, and the first few
+ * others, so that it rarely has to ask again. Those are all of them in a small lab.
+ */
+export function chooseReadTopics(
+  state: LabState,
+  drawnTopics: readonly string[],
+  recordsMax: number,
+): ReadonlySet<string> {
+  const { history, metadata, at } = state;
+  const topics = state.listTopics();
+  const chosen = new Set([
+    ...drawnTopics,
+    ...topics.flatMap(({ name, workspace }) => (workspace === 'demo' ? name : [])),
+    ...history.processes.list(at).flatMap(listUsedTopics),
+  ]);
+  const external = history.externalClients.list(at).toReversed();
+  let recordsLeft = UNASKED_RECORDS_MAX;
+  for (const topic of new Set([
+    ...external.flatMap((each) => each.topics),
+    ...topics.map(({ name }) => name).sort(),
+  ])) {
+    const count = metadata
+      .partitions(topic)
+      .reduce((sum, log) => sum + Math.min(recordsMax, log.logEndOffset - log.logStartOffset), 0);
+    if (recordsLeft > 0 || count === 0) chosen.add(topic);
+    recordsLeft -= count;
+  }
+  return chosen;
 }
 
 /** Returns the lanes of a source at its position; none if it has only logs. */
 export async function listLanes(
   { state, lanes, isLesson }: Source,
-  { topics, partition, partitions, recordsMax, lanesMax }: LaneQuery,
+  { topics, partition, partitions, recordsMax, lanesMax, readTopics }: LaneQuery,
 ): Promise<LaneView[]> {
   if (state === undefined || lanes === undefined) return [];
   const { history, metadata, at } = state;
   const workspaces = new Map(state.listTopics().map(({ name, workspace }) => [name, workspace]));
   const groups = metadata.groups();
   const read = async (log: ClusterPartition): Promise<LaneView> => {
-    const lane = await lanes.read(log, recordsMax, state);
+    const isRead = readTopics?.has(log.topicPartition.topic) ?? true;
+    const lane = await lanes.read(log, isRead ? recordsMax : null, state);
     if (!isLesson && workspaces.get(lane.topic) === 'demo') return lane;
     const rows = listLaneMembers(log, lane.fromOffset, groups, state);
     if (isLesson)

@@ -2,9 +2,10 @@
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
+import { LANE_RECORDS } from '#core/lab-api/views/lab-views.ts';
 import type { LabState } from '../sources/lab-state.ts';
 import type { Source } from '../sources/source.ts';
-import { LANE_RECORDS, LANES_MAX, listLanes } from './source-lanes.ts';
+import { LANES_MAX, listLanes } from './source-lanes.ts';
 import { listTruncations } from './write-views.ts';
 
 type Position = TopicPartition & { readonly offset: number };
@@ -28,7 +29,7 @@ export async function takeStoredPreviews<View>(
   // A lesson's records differ at their start. A read from a remote cluster waits during an outage, which is when its diagrams matter.
   if (source.state === undefined || source.isLesson || source.logs.files === undefined) return view;
   const positions = new Map(
-    [...listSent(source.state), ...listReported(source.state)].filter(([record]) => cut.has(record)),
+    [...listSent(source.state, cut), ...listReported(source.state)].filter(([record]) => cut.has(record)),
   );
   const topics = [...new Set([...positions.values()].map(({ topic }) => topic))];
   const stored = new Map<string, RecordView>();
@@ -48,10 +49,18 @@ function toId(position: Position): string {
 }
 
 /** Locates the records of requests. A lost, repeated or rejected one has the position of a stored record with the same contents. */
-function listSent({ history, at }: LabState): [RecordPreview, Position][] {
-  const attempts = history
+function listSent(
+  { history, at }: LabState,
+  wanted: ReadonlySet<RecordPreview>,
+): [RecordPreview, Position][] {
+  const all = history
     .listEntries(at)
-    .flatMap((entry) => (entry.kind === 'requestReceived' ? entry.request.attempts : []));
+    .filter((entry) => entry.kind === 'requestReceived')
+    .flatMap(({ request }) => request.attempts);
+  // A view has the records of a few requests, and the history has thousands.
+  const own = new Set(all.filter(({ sent }) => sent.records.some((record) => wanted.has(record))));
+  const crcs = new Set([...own].flatMap(({ sent }) => sent.recordCrcs ?? []));
+  const attempts = all.filter((each) => own.has(each) || each.sent.recordCrcs?.some((crc) => crcs.has(crc)));
   const records = attempts.flatMap(({ sent, copy }) => {
     const { topic, partition } = sent;
     const isStored =

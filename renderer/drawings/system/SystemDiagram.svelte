@@ -83,6 +83,8 @@
       readonly onSelectBatch: (partition: TopicPartition, offset: number) => void;
       readonly onSelectClient: (client: SystemClient) => void;
       readonly onOpenTopic: (name: string) => void;
+      /** Keeps the records of a topic in `lanes` until the result is called. */
+      readonly holdRecords: (topic: string) => () => void;
     };
   }
 
@@ -205,6 +207,10 @@
     if (topic === undefined) return [];
     return own.includes(topic) ? own.slice(0, 2) : [topic];
   });
+  $effect(() => {
+    const releases = previewed.map(({ name }) => controls?.holdRecords(name));
+    return () => releases.forEach((release) => void release?.());
+  });
   /** The previewed topics that no consumer reads, and whose lanes are all loaded. */
   const unread = $derived.by(() => {
     // Beside a consumer that waits, the records that another would receive only distract.
@@ -212,7 +218,10 @@
     // A lesson or a slide has no room for both a consumer's card and the preview.
     const readers = consumers.filter((client) => isPlain || !hasDeparted(client));
     return previewed
-      .filter(({ name, partitionCount }) => partitionCount === listLanes(name).length)
+      .filter(
+        ({ name, partitionCount }) =>
+          partitionCount === listLanes(name).filter(({ isUnread }) => !isUnread).length,
+      )
       .flatMap(({ name }) => (readers.some((client) => client.topics.includes(name)) ? [] : name));
   });
   /** A slide with controls or a long log has little room, so it names the preview's topic only if another could be meant. */

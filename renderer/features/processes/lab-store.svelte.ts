@@ -1,8 +1,9 @@
-import type {
-  LaneView,
-  ProcessView,
-  RejectedWriteView,
-  SandboxTopicView,
+import {
+  LANE_RECORDS,
+  type LaneView,
+  type ProcessView,
+  type RejectedWriteView,
+  type SandboxTopicView,
 } from '#core/lab-api/views/lab-views.ts';
 import type { SystemView } from '#core/lab-api/views/system-views.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
@@ -13,8 +14,6 @@ import type { SourceStore } from '../sources/source-store.svelte.ts';
 export type ProcessAction =
   Exclude<ProcessView['availableCommands'][number], 'send'> | 'dismiss' | 'flush' | 'killInTransaction';
 
-/** Records loaded per lane, which is more than any window can show at once. */
-const LANE_RECORDS = 200;
 /** While a producer auto-sends, lanes reload continuously, so they load only enough to fill a wide window. */
 const AUTO_LANE_RECORDS = 64;
 
@@ -22,7 +21,7 @@ const AUTO_LANE_RECORDS = 64;
 export class LabStore {
   /** The processes of the selected source. Empty for files. */
   readonly processes: SourceView<readonly ProcessView[]>;
-  /** Lanes of every topic that is not internal. */
+  /** Lanes of every topic that is not internal. In a large lab, most are `isUnread` until `holdRecords` is called. */
   readonly lanes: SourceView<readonly LaneView[]>;
   /** The sandbox's system view. */
   readonly system: SourceView<SystemView | null>;
@@ -33,6 +32,8 @@ export class LabStore {
   selectedProcessId: string | null = $state(null);
 
   #usedTransactionalIds: readonly string[] = [];
+  /** Each hold of a topic's records. One without a topic is for all of them. */
+  readonly #holds = new Set<{ readonly topic?: string }>();
   readonly #session: LabSession;
 
   constructor(session: LabSession, source: Pick<SourceStore, 'ref' | 'cluster'>) {
@@ -51,7 +52,14 @@ export class LabStore {
     this.lanes = new SourceView(cluster, [], async (ref) => {
       // Reading the derived `autoProducers` here would count as showing the processes.
       const recordsMax = this.processes.value.some(isAutoSending) ? AUTO_LANE_RECORDS : LANE_RECORDS;
-      const { seq, value } = await session.call('lanes.list', { ...ref, topics: [], recordsMax });
+      const held = [...this.#holds].map(({ topic }) => topic);
+      const drawnTopics = held.every((topic) => topic !== undefined) ? [...new Set(held)] : undefined;
+      const { seq, value } = await session.call('lanes.list', {
+        ...ref,
+        topics: [],
+        drawnTopics,
+        recordsMax,
+      });
       const system = this.system.isShown ? this.system.value : null;
       // A record must not be drawn before the message that carried it is known. Under load, links have rates and nothing travels.
       if (ref.at === undefined && system && seq > system.seq && !system.links.some(({ rate }) => rate))
@@ -66,6 +74,26 @@ export class LabStore {
 
   /** The live producers that are auto-sending. */
   readonly autoProducers = $derived(this.sandboxProcesses.filter(isAutoSending));
+
+  /** Keeps the records of a topic in its lanes until the result is called. Call it in an effect. */
+  holdRecords(topic: string): () => void {
+    const hold = { topic };
+    this.#holds.add(hold);
+    if (this.lanes.value.some((lane) => lane.topic === topic && lane.isUnread)) this.lanes.invalidate();
+    return () => this.#holds.delete(hold);
+  }
+
+  /** Runs an action while every lane has its records. */
+  async withAllRecords<T>(action: () => Promise<T>): Promise<T> {
+    const hold = {};
+    this.#holds.add(hold);
+    try {
+      if (this.lanes.value.some(({ isUnread }) => isUnread)) await this.lanes.reload();
+      return await action();
+    } finally {
+      this.#holds.delete(hold);
+    }
+  }
 
   findProcess(processId: string): ProcessView | null {
     return this.processes.value.find((view) => view.id === processId) ?? null;

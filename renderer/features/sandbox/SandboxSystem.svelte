@@ -15,7 +15,6 @@
   import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import BrokerControls from '../faults/BrokerControls.svelte';
-  import Lanes from '../processes/Lanes.svelte';
   import AddClient from './clients/AddClient.svelte';
   import ClientControls from './clients/ClientControls.svelte';
   import { createLivePlayer, keepControls } from './live-motion.svelte.ts';
@@ -23,6 +22,7 @@
   import { useRecipes } from './recipes/recipe-store.svelte.ts';
   import { RECIPES } from './recipes/recipes.ts';
   import { useRerun } from './rerun/bar/rerun-store.svelte.ts';
+  import SystemLane from './SystemLane.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';
   import MessageControls from './stepping/MessageControls.svelte';
   import PartitionControls from './topics/PartitionControls.svelte';
@@ -207,11 +207,12 @@
         onSelectBatch: (log, offset) => selection.selectBatch(log, offset),
         onSelectClient: (selected) => sandbox.pinClient(selected),
         onOpenTopic: (name) => (sandbox.selectedTopicName = name),
+        holdRecords: (name) => labStore.holdRecords(name),
       }}
     >
       {#snippet lane(view)}
-        <Lanes
-          lanes={[view]}
+        <SystemLane
+          lane={view}
           marksBlocking={recipes.run?.recorded.topics.includes(view.topic)}
           size={isSlide ? 'lesson' : 'card'}
         />

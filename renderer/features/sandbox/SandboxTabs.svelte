@@ -78,7 +78,11 @@
       />
     {/if}
     {#if tab === 'system'}
-      <ImageMenu name="system" getTarget={() => panel} />
+      <ImageMenu
+        name="system"
+        getTarget={() => panel}
+        whenComplete={(capture) => labStore.withAllRecords(capture)}
+      />
     {:else}
       <BrokerControls />
     {/if}

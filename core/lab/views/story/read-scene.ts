@@ -5,6 +5,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toDeliveryView } from '#core/lab-api/views/delivery-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import { LANE_RECORDS } from '#core/lab-api/views/lab-views.ts';
 import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import type {
   FigureDatabase,
@@ -22,7 +23,7 @@ import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
 import { clipBatch } from '../lane-views.ts';
 import { toProcessView } from '../process-views.ts';
-import { LANE_RECORDS, LANES_MAX, listLanes } from '../source-lanes.ts';
+import { LANES_MAX, listLanes } from '../source-lanes.ts';
 import { takeStoredPreviews } from '../stored-previews.ts';
 import { addCauses } from '../system/causes.ts';
 import { buildSystemView } from '../system/system-view.ts';
