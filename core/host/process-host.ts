@@ -46,16 +46,16 @@ export class ProcessHost implements ProcessLauncher {
   }
 
   async launch(listener: ProcessListener): Promise<LaunchedProcess> {
-    // Wait for the watchdog first, so that the child cannot be orphaned.
-    await this.#watchdog.ensureStarted();
     if (this.#isClosed) throw Object.assign(new Error('The lab is closing.'), { code: 'ECANCELED' });
+    // A running child exits with the lab by itself, so only a pause has to wait for the watchdog.
+    const guarded = this.#watchdog.ensureStarted();
     const child = fork(this.#program.path, [], {
       execArgv: [...this.#program.execArgv],
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       stdio: ['ignore', 'pipe', 'pipe', 'pipe', 'ipc'],
     });
     await once(child, 'spawn');
-    const forked = new ForkedProcess(child, this.pauseMethod);
+    const forked = new ForkedProcess(child, this.pauseMethod, guarded);
     this.#running.add(forked);
     this.#watchdog.watch(forked.osPid);
     attachListener(child, listener, () => {
@@ -84,8 +84,11 @@ class ForkedProcess implements LaunchedProcess {
   readonly ended: Promise<void>;
   readonly #child: ChildProcess;
   readonly #pauseMethod: 'signal' | 'pipe';
+  /** Resolves when the watchdog is ready. */
+  readonly #guarded: Promise<void>;
 
-  constructor(child: ChildProcess, pauseMethod: 'signal' | 'pipe') {
+  constructor(child: ChildProcess, pauseMethod: 'signal' | 'pipe', guarded: Promise<void>) {
+    this.#guarded = guarded;
     this.osPid = child.pid ?? -1;
     this.#child = child;
     this.#pauseMethod = pauseMethod;
@@ -100,6 +103,7 @@ class ForkedProcess implements LaunchedProcess {
   }
 
   async pause(): Promise<string | null> {
+    await this.#guarded;
     if (this.#pauseMethod === 'pipe') {
       this.send({ kind: 'pause' });
       return null;
