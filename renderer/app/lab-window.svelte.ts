@@ -55,7 +55,7 @@ export class LabWindow {
   readonly savedView = loadView();
   readonly source = new SourceStore(this.session, this.ticker, this.cursor, this.savedView?.source);
   readonly labStore = new LabStore(this.session, this.source);
-  readonly timeline = new TimelineStore(this.session, this.source);
+  readonly timeline = new TimelineStore(this.session, this.source, this.labStore.lanes);
   readonly transactions = new TransactionsStore(this.session, this.source);
   readonly logs: LogsStore = new LogsStore(this.session, this.source, () => this.area === 'logs');
   readonly offsetSummary = new OffsetSummaryStore(this.session, this.source);

@@ -1,7 +1,7 @@
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { MomentView } from '#core/lab-api/views/moment-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { evictItems } from './evict-items.ts';
 
@@ -12,6 +12,8 @@ const ITEMS_MAX = 20_000;
 const MOMENTS_MAX = 10_000;
 const REFRESH_INTERVAL_MS = 80;
 const BUSY_REFRESH_INTERVAL_MS = 1000;
+/** The longest wait for the diagram, whose lanes can take long on a remote cluster. */
+const DIAGRAM_WAIT_MS_MAX = 1000;
 
 /** The items of one source, with the cursor from which the next ones are read. */
 interface Loaded {
@@ -36,7 +38,11 @@ export class TimelineStore {
   /** The last load, from which the next one continues even if the view has discarded it. A load that precedes `reload` has another object. */
   #cache: { loaded?: Loaded } = {};
 
-  constructor(session: LabSession, source: SourceStore) {
+  readonly #diagram: LiveView<unknown>;
+
+  /** @param diagram Loads first when both appear, because the items of a used lab take megabytes. */
+  constructor(session: LabSession, source: SourceStore, diagram: LiveView<unknown>) {
+    this.#diagram = diagram;
     this.#source = source;
     this.#session = session;
   }
@@ -81,6 +87,11 @@ export class TimelineStore {
   }
 
   async #load(): Promise<Loaded> {
+    if (this.#diagram.isShown && this.#diagram.known === null)
+      await Promise.race([
+        loadViews(this.#diagram),
+        new Promise((resolve) => setTimeout(resolve, DIAGRAM_WAIT_MS_MAX)),
+      ]);
     const source = this.#source.id;
     const cache = this.#cache;
     const earlier = cache.loaded ?? NOTHING;
