@@ -36,3 +36,23 @@ it.each([
   await lab.send(producer, 'C');
   expect(listRejected()).toHaveLength(count);
 });
+
+it('reads the records of the drawn topics and of a few others, however many the lab has', async () => {
+  const { sim, calls } = await SequenceLab.start();
+  const topics = Array.from({ length: 12 }, (_, index) => `orders-${10 + index}`);
+  const records = Array.from({ length: 200 }, (_, index) => ({ partition: 0, key: `k${index}`, value: 'v' }));
+  for (const topic of topics) {
+    await sim.settle(sim.lab.createTopic(topic, 1));
+    await sim.settle(sim.lab.writeSeedRecords(topic, records));
+  }
+  const open = vi.spyOn(sim.lab.logs, 'openPartition');
+  const watch = vi.spyOn(sim.lab, 'watch');
+  const input = { topics, drawnTopics: ['orders-20'], recordsMax: 200 };
+  const { value: lanes } = await sim.settle(Promise.resolve(calls['lanes.list'](input)));
+
+  const read = [...topics.slice(0, 4), 'orders-20'];
+  expect(open.mock.calls.map(([{ topic }]) => topic)).toEqual(read);
+  expect(watch.mock.calls.flat()).toEqual(read);
+  expect(lanes).toMatchObject(topics.map((topic) => ({ topic, logEndOffset: 200 })));
+  expect(lanes.flatMap(({ topic, isUnread }) => (isUnread ? [] : topic))).toEqual(read);
+});
