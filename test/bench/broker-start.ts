@@ -15,7 +15,7 @@ import {
   createTemporaryDirectory,
   removeTemporaryDirectory,
 } from '#core/platform/node/temporary-directory.ts';
-import { print, quantile } from './window/report.ts';
+import { print, quantile } from './support/report.ts';
 
 interface RoundResult {
   readonly readyMs: number;

@@ -13,7 +13,7 @@ import {
 } from '#core/platform/node/temporary-directory.ts';
 import { type Cluster, startBroker, startKafka } from '../compat/support/clusters.ts';
 import { findMissingPrerequisite, KAFKA_RELEASE, runKafkaTool } from '../compat/support/java.ts';
-import { formatLoadAverage, print, quantile } from './window/report.ts';
+import { formatLoadAverage, print, quantile } from './support/report.ts';
 
 const KAFKA_PORT = 19290;
 const FENCEPOST_PORT = 19292;

@@ -1,7 +1,7 @@
 /**
  * Measures a built checkout in Electron with the sandbox shown: the CPU use of every OS process with six idle clients and at one
  * transaction per second, and the response time of Kill while `kafka-producer-perf-test` runs. At that rate it also measures the CPU use
- * on the Course, and the time to open each area from there. Linux only.
+ * on the Course. Linux only.
  *
  *   npx tsx test/bench/sandbox-cpu.ts [--checkout DIR] [--kafka-libs DIR] [--seconds 20]
  *
@@ -20,28 +20,17 @@ import { findInstalledElectron } from '../../build/lib/electron.mjs';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { connectToLab, PackagedApp } from '../package/packaged-app.ts';
 import { sendRecords } from '../support/lab/send-records.ts';
-import { listProcessTree, readProcessStat, readProcFile } from './window/process-tree.ts';
-import { formatLoadAverage, formatMs, print, quantile } from './window/report.ts';
-import { TOPIC } from './window/sandbox-load.ts';
+import { listProcessTree, readProcessStat, readProcFile } from './support/process-tree.ts';
+import { formatLoadAverage, formatMs, print, quantile } from './support/report.ts';
 
 type CallLab = Awaited<ReturnType<typeof connectToLab>>;
 
 const OUTPUT_TOPIC = 'invoices';
+const TOPIC = 'payments';
 const LOAD_TOPIC = 'perf-test';
 /** Short, so that the idle measurement ends before the single burst of CPU use that each Node process has after about 30 s. */
 const SETTLE_MS = 3_000;
 const KILLS = 5;
-const OPENINGS = 3;
-/** Long enough for a transaction to outdate the area's views. */
-const AWAY_MS = 1_500;
-/** Each area's key, and an element of its loaded screen. */
-const AREA_CONTENT = {
-  Course: ['1', 'h1'],
-  Demo: ['2', 'figure'],
-  Logs: ['4', '[role=grid] [role=gridcell], main td'],
-  Verify: ['5', 'h1'],
-  Sandbox: ['3', '[role=gridcell]'],
-} as const;
 /** A button ignores the second click of a double click. */
 const CLICK_INTERVAL_MS = 600;
 const WAIT = { timeout: 60_000, intervals: [250] };
@@ -119,14 +108,9 @@ async function measureCpu(label: string, root: number, callLab: CallLab): Promis
 }
 
 /** Returns the time in ms from an input event to the end of the first frame in which the expression `condition` is true. */
-async function timeInput(
-  page: Page,
-  event: string,
-  condition: string,
-  input: () => Promise<void>,
-): Promise<number> {
+async function timeInput(page: Page, condition: string, input: () => Promise<void>): Promise<number> {
   // A string, because tsx adds a helper to named functions that the page lacks.
-  await page.evaluate(`void (globalThis.inputMs = new Promise((resolve) => addEventListener('${event}', ({ timeStamp }) => {
+  await page.evaluate(`void (globalThis.inputMs = new Promise((resolve) => addEventListener('click', ({ timeStamp }) => {
     requestAnimationFrame(function poll() {
       if (${condition}) setTimeout(() => resolve(performance.now() - timeStamp));
       else if (performance.now() - timeStamp > ${WAIT.timeout}) resolve(NaN);
@@ -146,23 +130,7 @@ async function timeKill(page: Page): Promise<number> {
     .and(page.locator('.selected'))
     .getByRole('button', { name: 'Kill', exact: true });
   const hasRestart = `[...document.querySelectorAll('button')].some((button) => (button.ariaLabel ?? button.textContent.trim()) === 'Restart')`;
-  return timeInput(page, 'click', hasRestart, () => kill.click());
-}
-
-/** Prints the time from an area's key to the end of the first frame with its content. It ends in the sandbox. */
-async function measureOpening(page: Page): Promise<void> {
-  for (const [area, [key, selector]] of Object.entries(AREA_CONTENT)) {
-    const timesMs: number[] = [];
-    for (let i = 0; i < OPENINGS; i++) {
-      await new LabPage(page).goTo(area === 'Course' ? 'Demo' : 'Course');
-      await sleep(AWAY_MS);
-      const isOpen = `document.querySelector('main ${selector}') && !document.querySelector('main .loading')`;
-      timesMs.push(await timeInput(page, 'keydown', isOpen, () => page.keyboard.press(key)));
-    }
-    print(
-      `${area} opens in: median ${formatMs(quantile(timesMs, 0.5))} (${timesMs.map(Math.round).join(', ')})`,
-    );
-  }
+  return timeInput(page, hasRestart, () => kill.click());
 }
 
 async function measureKill(page: Page, callLab: CallLab, process: string, kafkaLibs: string): Promise<void> {
@@ -214,7 +182,7 @@ try {
   await new LabPage(page).goTo('Course');
   await sleep(SETTLE_MS);
   await measureCpu('The same on the Course', root, callLab);
-  await measureOpening(page);
+  await new LabPage(page).goTo('Sandbox');
   await callLab('producers.stopAuto', { process });
   if (args['kafka-libs'] !== undefined) await measureKill(page, callLab, process, args['kafka-libs']);
   print(`load average ${formatLoadAverage()}`);
