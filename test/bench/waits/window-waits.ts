@@ -44,9 +44,12 @@ class TimedWindow {
 
   /** Checks on every frame, because Playwright's own retries slow down to two per second. */
   async waitFor([selector, { source }]: Result): Promise<void> {
-    const matches = `(each) => new RegExp(${JSON.stringify(source)}).test(each.textContent)`;
     await this.page.waitForFunction(
-      `[...document.querySelectorAll(${JSON.stringify(selector)})].some(${matches})`,
+      ({ selector, source }) =>
+        Array.from(document.querySelectorAll(selector)).some((each) =>
+          new RegExp(source).test(each.textContent ?? ''),
+        ),
+      { selector, source },
     );
   }
 
