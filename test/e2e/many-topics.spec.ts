@@ -6,10 +6,9 @@ import { LabPage } from './pages/lab-page.ts';
 
 const TOPICS = Array.from({ length: 12 }, (_, index) => `orders-${10 + index}`);
 
-test('a lab with many topics loads a lane when it is scrolled to, and all of them for an image', async ({
-  page,
-  lab,
-}) => {
+test('a lab with many topics loads a lane when it is scrolled to, and all of them for an image', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();
