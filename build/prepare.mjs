@@ -24,5 +24,5 @@ if (installed) {
 await buildIfStale();
 if (installed) {
   for (const folder of listRuntimeFolders())
-    fs.cpSync(path.join(ROOT, folder), path.join(installed, folder), { recursive: true });
+    await fs.promises.cp(path.join(ROOT, folder), path.join(installed, folder), { recursive: true });
 }
