@@ -91,7 +91,8 @@ export class LogsStore implements CursorFollower {
     });
     // This effect lasts for the lifetime of the page and needs no cleanup.
     $effect.root(() => {
-      $effect(() => this.#readWhenChanged());
+      // Svelte keeps a derived's former dependencies subscribed while anything reads it, which would keep the partitions loading.
+      $effect(() => (isTableShown() ? this.#readWhenChanged() : untrack(() => this.#readWhenChanged())));
     });
   }
 
