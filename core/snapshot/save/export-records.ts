@@ -5,6 +5,7 @@
  * that a spreadsheet would run as a formula gets a leading apostrophe, so only JSON is exact.
  */
 
+import { stringify } from 'csv-stringify/sync';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
@@ -210,37 +211,24 @@ function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
     : [text, 'utf8'];
 }
 
-/** The first characters of a text that a spreadsheet runs as a formula, including their full-width forms. */
-const FORMULA_START = /^[=+\-@\t\r＝＋－＠]/;
-const NEEDS_QUOTES = /[",\r\n]/;
+/** By default, a lone CR or LF is not quoted when rows end in CRLF. */
+const CSV_OPTIONS = { record_delimiter: 'windows', quoted_match: /[\r\n]/, escape_formulas: true } as const;
 
-function escapeFormula(text: string): string {
-  return FORMULA_START.test(text) ? `'${text}` : text;
-}
-
-function quoteCsv(text: string): string {
-  return `"${text.replace(/"/g, '""')}"`;
-}
-
-function formatCsvCell(cell: string | null): string {
-  if (cell === null) return '';
-  return NEEDS_QUOTES.test(cell) ? quoteCsv(escapeFormula(cell)) : escapeFormula(cell);
-}
-
-/** Yields a record as a CSV row in `COLUMNS` order. A CSV library's options cost more per cell than the rest of the export. */
+/** Yields a record as a CSV row in `COLUMNS` order. */
 function* formatCsvRow(record: ExportedRecord): Generator<string, void> {
   const { offset, timestamp, verdict, producerId, epoch, sequence, key, keyEncoding, value, valueEncoding } =
     record;
   const headers = record.headers.length === 0 ? '[]' : JSON.stringify(record.headers);
   // Only the key, the value and the headers can need escaping.
   const start = `${offset},${timestamp},${verdict},${producerId},${epoch},${sequence},${record.transactionFirstOffset ?? ''},${record.markerOffset ?? ''},`;
-  if (!isLongText(key) && !isLongText(value) && headers.length <= CHUNK_SIZE)
-    return yield `${start}${formatCsvCell(key)},${keyEncoding},${formatCsvCell(value)},${valueEncoding},${formatCsvCell(headers)}\r\n`;
-  yield start;
   const cells = [key, keyEncoding, value, valueEncoding, headers];
+  if (!cells.some(isLongText)) return yield start + stringify([cells], CSV_OPTIONS);
+  yield start;
+  const quote = (piece: string, isFirst: boolean): string =>
+    stringify([[piece]], { quoted: true, eof: false, escape_formulas: isFirst });
   for (const [index, cell] of cells.entries()) {
-    if (isLongText(cell)) yield* quoteInPieces(escapeFormula(cell), quoteCsv);
-    else yield formatCsvCell(cell);
+    if (isLongText(cell)) yield* quoteInPieces(cell, quote);
+    else yield stringify([[cell]], { ...CSV_OPTIONS, eof: false });
     yield index === cells.length - 1 ? '\r\n' : ',';
   }
 }
@@ -264,12 +252,15 @@ function isLongText(cell: unknown): cell is string {
  * Yields a long text as one quoted string. Escaping it at once would block, and take many times its size in memory.
  * @param quote Returns a piece escaped and in double quotes.
  */
-function* quoteInPieces(text: string, quote: (piece: string) => string): Generator<string, void> {
+function* quoteInPieces(
+  text: string,
+  quote: (piece: string, isFirst: boolean) => string,
+): Generator<string, void> {
   yield '"';
   for (let start = 0; start < text.length;) {
     // Keep a surrogate pair in one piece.
     const end = start + CHUNK_SIZE + Number((text.codePointAt(start + CHUNK_SIZE - 1) ?? 0) > 0xffff);
-    yield quote(text.slice(start, end)).slice(1, -1);
+    yield quote(text.slice(start, end), start === 0).slice(1, -1);
     start = end;
   }
   yield '"';
