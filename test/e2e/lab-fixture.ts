@@ -123,6 +123,9 @@ export const test = base.extend<{
       await page.addInitScript(() => Object.defineProperty(document, 'fullscreenEnabled', { value: false }));
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.stack ?? error.message));
+    page.on('console', (message) => {
+      if (/inline style violates/.test(message.text())) errors.push(message.text());
+    });
     await use(page);
     expect(errors, 'uncaught errors in the page').toEqual([]);
   },

@@ -31,6 +31,20 @@ test('a lab with many topics loads a lane when it is scrolled to, and all of the
   expect(readFileSync(await download.path(), 'utf8')).not.toContain('Loading');
 
   await page.reload();
+  await ui.button('Present').click();
+  await expect(lane('orders-21')).toContainText('Loading');
+  // Safari and Firefox accept a write only during the click.
+  await page.evaluate(`navigator.clipboard.write = async ([item]) => {
+    if (window.event?.type !== 'click') throw new Error('too late');
+    await item.getType('image/png');
+    window.copiedText = document.body.textContent;
+  }`);
+  await ui.button('Copy image').click();
+  await expect(page.getByText('The image was copied.')).toBeVisible();
+  expect(await page.evaluate('copiedText')).not.toContain('Loading');
+  await page.keyboard.press('Escape');
+
+  await page.reload();
   await lane('orders-21').scrollIntoViewIfNeeded();
   await expect(lane('orders-21').getByRole('gridcell', { name: 't11k199' })).toBeVisible();
 });

@@ -12,15 +12,13 @@
     readonly name: string;
     /** Returns the element to capture, if it does not enclose the menu. */
     readonly getTarget?: (() => HTMLElement | undefined) | undefined;
-    /** Runs a capture once the diagram has loaded what is scrolled out of view. */
-    readonly whenComplete?: (capture: () => Promise<void>) => Promise<void>;
     /** Returns the diagram as Mermaid text. */
     readonly toMermaid?: (() => string) | undefined;
     /** Choices that apply to all the commands. */
     readonly options?: Snippet | undefined;
   }
 
-  const { name, getTarget, whenComplete = (capture) => capture(), toMermaid, options }: Props = $props();
+  const { name, getTarget, toMermaid, options }: Props = $props();
   const { t } = useText();
   const images = useImages();
   let anchor: HTMLElement | undefined = $state();
@@ -32,7 +30,7 @@
       getTarget?.() ??
       anchor?.closest<HTMLElement>('[data-image]') ??
       anchor?.closest<HTMLElement>('section');
-    if (target) void whenComplete(() => action(target));
+    if (target) void action(target);
   }
 </script>
 

@@ -1,3 +1,4 @@
+import { tick } from 'svelte';
 import { saveText } from '../../app/connection/save-text.ts';
 import { useLabWindow } from '../../app/lab-window.svelte.ts';
 import type { MessageKey } from '../../i18n/en.ts';
@@ -9,11 +10,31 @@ interface ImageActions {
   readonly copyMermaid: (text: string) => Promise<void>;
 }
 
-const loadConverter = () => import('./create-image.ts');
+type Converter = typeof import('./create-image.ts');
 
 /** Returns the image commands. Call it during component initialisation. */
 export function useImages(): ImageActions {
-  const { toasts } = useLabWindow();
+  const { toasts, labStore } = useLabWindow();
+
+  /** Converts a diagram, after loading the lanes that have not been scrolled into view. */
+  async function convert<T>(
+    element: HTMLElement,
+    pick: (converter: Converter) => (element: HTMLElement) => Promise<T>,
+  ): Promise<T> {
+    const create = pick(await import('./create-image.ts'));
+    if (element.querySelector('[data-unread]') === null) return create(element);
+    return labStore.withAllRecords(() => tick().then(() => create(element)));
+  }
+
+  function copyPng(element: HTMLElement): Promise<void> {
+    // The clipboard receives a promise, because browsers allow the write only during the user's gesture.
+    const png = convert(element, ({ createPng }) => createPng);
+    return navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);
+  }
+
+  async function saveSvg(element: HTMLElement, name: string): Promise<void> {
+    await saveText(name, 'svg', await convert(element, ({ createSvg }) => createSvg));
+  }
 
   async function attempt(action: () => Promise<void>, failed: MessageKey, done?: MessageKey): Promise<void> {
     try {
@@ -30,15 +51,4 @@ export function useImages(): ImageActions {
     copyMermaid: (text) =>
       attempt(() => navigator.clipboard.writeText(text), 'image.copyFailed', 'image.mermaidCopied'),
   };
-}
-
-function copyPng(element: HTMLElement): Promise<void> {
-  // The clipboard receives a promise, because browsers allow the write only during the user's gesture.
-  const png = loadConverter().then(({ createPng }) => createPng(element));
-  return navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);
-}
-
-async function saveSvg(element: HTMLElement, name: string): Promise<void> {
-  const { createSvg } = await loadConverter();
-  await saveText(name, 'svg', await createSvg(element));
 }

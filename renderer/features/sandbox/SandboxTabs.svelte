@@ -78,11 +78,7 @@
       />
     {/if}
     {#if tab === 'system'}
-      <ImageMenu
-        name="system"
-        getTarget={() => panel}
-        whenComplete={(capture) => labStore.withAllRecords(capture)}
-      />
+      <ImageMenu name="system" getTarget={() => panel} />
     {:else}
       <BrokerControls />
     {/if}

@@ -32,7 +32,7 @@
 
 <div class="holder" {@attach watchDistance}>
   {#if lane.isUnread}
-    <p class="lane faint" style:height="{getCardGeometry(false).height}px">{t('ui.loading')}</p>
+    <p class="lane faint" data-unread style:height="{getCardGeometry(false).height}px">{t('ui.loading')}</p>
   {:else}
     <Lanes lanes={[lane]} {size} {marksBlocking} />
   {/if}

@@ -11,5 +11,12 @@
 
 {#if system.value}
   <Scaled {...layoutSlide(system.value, lanes.value, true).size}><SandboxSystem isSlide /></Scaled>
-  <RecordsPanel --records-left="max(32%, 100% - 47.25rem)" />
+  <div><RecordsPanel /></div>
 {/if}
+
+<style>
+  div {
+    --records-left: max(32%, 100% - 47.25rem);
+    display: contents;
+  }
+</style>
