@@ -272,11 +272,7 @@ async function writeNotesAndExport(): Promise<Pick<Written, 'drafts' | 'text' | 
     path: `${output}/snapshot.fence`,
     story: { ...text, subject: 'sandbox' },
   });
-  const { archiveId } = await client.call('snapshots.open', {
-    path: `${output}/snapshot.fence`,
-    upload: null,
-  });
-  const view = await client.call('experiments.read', { source: archiveId });
-  if ('missing' in view) throw new Error(`The log snapshot has no experiment: ${view.missing}.`);
+  const view = await client.call('experiments.read', {});
+  if ('missing' in view) throw new Error(`The visit has no experiment: ${view.missing}.`);
   return { drafts, text, steps: view.experiment.steps.map(({ call }) => call) };
 }
