@@ -1,12 +1,13 @@
 /** The features that run producers on a temporary cluster: lessons, `compare` and `rerun`. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { LIST_RECORDS_MAX } from '#core/lab-api/records/record-list.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import type { Bench, Server } from './bench.ts';
 import { call, exportLab } from './lab-calls.ts';
 import { writeOrderFile } from './orders.ts';
 
-/** The numbers of records that Compare gets. */
-export const COMPARED_RECORDS = { small: 500, large: 10_000 };
+/** The numbers of records that Compare gets. They are not scaled, because a list has a limit. */
+export const COMPARED_RECORDS = { small: 500, large: LIST_RECORDS_MAX };
 const POLL_MS = 20;
 const POLLS_MAX = 1500;
 
@@ -21,7 +22,7 @@ export function timeLessons(bench: Bench): Promise<void> {
 }
 
 export async function timeExperiments(bench: Bench): Promise<void> {
-  for (const size of Object.values(COMPARED_RECORDS)) await timeCompare(bench, bench.scale(size));
+  for (const size of Object.values(COMPARED_RECORDS)) await timeCompare(bench, size);
   for (const size of [1, 20]) await timeRerun(bench, bench.scale(size));
 }
 

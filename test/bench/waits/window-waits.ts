@@ -120,7 +120,7 @@ async function timeSandbox(bench: Bench, ui: TimedWindow, lab: Server): Promise<
 
 async function timeNewRuns(bench: Bench, ui: TimedWindow, isUsed: boolean): Promise<void> {
   const { page } = ui;
-  const recordCount = bench.scale(COMPARED_RECORDS[isUsed ? 'large' : 'small']);
+  const recordCount = COMPARED_RECORDS[isUsed ? 'large' : 'small'];
   await ui.click(ui.area('Sandbox'), SANDBOX);
   await page.getByRole('tab', { name: 'Compare' }).click();
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), ui.button('Open a file…').click()]);
