@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { writeLargeSegment } from '../bench/large-segment.ts';
+import { writeLargeSegment } from '../support/large-segment.ts';
 import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';

@@ -6,7 +6,7 @@ import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worke
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { writeLargeSegment } from '../../../bench/large-segment.ts';
+import { writeLargeSegment } from '../../../support/large-segment.ts';
 import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
 const DATA = fixturePath('log-dirs/txn-basic/data');

@@ -11,7 +11,7 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { type LargeSegment, writeLargeSegment } from '../../../bench/large-segment.ts';
+import { type LargeSegment, writeLargeSegment } from '../../../support/large-segment.ts';
 import { buildTestBatch, buildTestMarker } from '../../../support/log-harness.ts';
 import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 

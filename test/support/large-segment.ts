@@ -1,7 +1,7 @@
 /** Generates a partition with one large, indexed segment of roughly 16 KiB batches, some of them transactional. */
 import fs from 'node:fs';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';
+import { buildTestBatch, buildTestMarker } from './log-harness.ts';
 
 const RECORDS_PER_BATCH = 130;
 const VALUE_SIZE = 100;
