@@ -19,7 +19,7 @@ export const ORDERS = ['order-1', TARGET, 'order-3'];
 const SQLITE = 'org.xerial:sqlite-jdbc:3.55.0.0';
 const EXAMPLE = resolve('docs/examples/spring-processor/src/main/java/example');
 /** For Python, because node:sqlite would block the fault proxy while it waits for a lock. */
-const CONNECT = 'import sqlite3; db = sqlite3.connect("shop.db", 60)';
+const CONNECT = 'import sqlite3; db = sqlite3.connect("shop.db", timeout=60)';
 const SCHEMA = 'CREATE TABLE invoices (key UNIQUE, id); CREATE TABLE seen (id); CREATE TABLE outbox (id)';
 
 const locate = (name: string) => join(import.meta.dirname, name);
