@@ -22,6 +22,8 @@ interface Fault<E extends Example = Example> {
 interface Safeguard<E extends Example> extends Pick<AdviceCheck, 'name' | 'covers' | 'harm'> {
   /** Removes the advice. */
   readonly without: readonly Edit[];
+  /** An earlier version on which its absence does harm. */
+  readonly springBoot?: string;
   readonly fault: Fault<E>;
 }
 
@@ -598,6 +600,8 @@ const SPRING_OUTBOX: readonly Safeguard<Shop>[] = [
     harm: 'lost',
     without: [removeLine('@ExceptionHandler')],
     fault: closedDatabase,
+    // Version 4.2 responds with 500, but logs nothing.
+    springBoot: '4.0.10',
   },
   {
     name: 'rejected rows',
@@ -627,12 +631,12 @@ function toChecks<E extends Example>(
   Runner: new (trial: Trial, command: readonly string[]) => E,
   safeguards: readonly Safeguard<E>[],
 ): AdviceCheck[] {
-  return safeguards.map(({ name, without, fault, ...check }) => ({
+  return safeguards.map(({ name, without, fault, springBoot, ...check }) => ({
     ...check,
     name: `${project}: ${name}`,
     async run(trial) {
       const edits = [...(fault.edits ?? []), ...(trial.isAdvised ? [] : without)];
-      const example = new Runner(trial, await compileExample(trial, project, edits));
+      const example = new Runner(trial, await compileExample(trial, project, edits, springBoot));
       for (const topic of ['orders', 'invoices', 'orders-dlt'])
         await trial.createTopic(
           example.name(topic),

@@ -27,15 +27,27 @@ const LAST_ORDER = 'last-';
 const run = promisify(execFile);
 const dependencies = new Map<string, Promise<string>>();
 
-/** Returns the directory with the jars that a project's pom.xml names. */
-export function fetchDependencies(project: ExampleFile['project'], parent: string): Promise<string> {
+/** Returns the directory with the jars that a project's pom.xml names, optionally with another version of Spring Boot. */
+export function fetchDependencies(
+  project: ExampleFile['project'],
+  parent: string,
+  springBoot?: string,
+): Promise<string> {
   const cwd = join(parent, 'dependencies');
+  const pom = join(cwd, 'pom.xml');
+  const key = `${project} ${springBoot}`;
   const jars =
-    dependencies.get(project) ??
-    cp(join('docs/examples', project, 'pom.xml'), join(cwd, 'pom.xml'))
+    dependencies.get(key) ??
+    cp(join('docs/examples', project, 'pom.xml'), pom)
+      .then(() =>
+        editFiles(
+          [pom],
+          springBoot ? [[/(?<=starter-parent<\/artifactId>\s*<version>)[^<]+/, springBoot]] : [],
+        ),
+      )
       .then(() => run('mvn', ['-q', '-B', 'dependency:copy-dependencies', '-DoutputDirectory=jars'], { cwd }))
       .then(() => join(cwd, 'jars'));
-  dependencies.set(project, jars);
+  dependencies.set(key, jars);
   return jars;
 }
 
@@ -55,6 +67,7 @@ export async function compileExample(
   trial: Trial,
   project: ExampleProject,
   edits: readonly Edit[],
+  springBoot?: string,
 ): Promise<string[]> {
   const root = join(trial.directory, 'main');
   await cp(join('docs/examples', project, 'src/main'), root, { recursive: true });
@@ -67,7 +80,7 @@ export async function compileExample(
       : ['spring.kafka.consumer.', `$&properties.session.timeout.ms=${SESSION_TIMEOUT_MS}\n$&`];
   const names: Edit = [/(?<=["=])(orders|invoices|billing)/g, `${trial.id}-$1`];
   await editFiles(paths, [...edits, session, names]);
-  const jars = await fetchDependencies(project, trial.directory);
+  const jars = await fetchDependencies(project, trial.directory, springBoot);
   const classPath = await trial.compile(
     jars,
     paths.filter((path) => path.endsWith('.java')),
