@@ -149,7 +149,7 @@ async function useOwnRecords({ page, guide, choose }: Part): Promise<void> {
   await expect(page.getByRole('gridcell', { name: /(offset|오프셋) 0/ })).toHaveCount(1);
   await page.keyboard.press('Escape');
   await main.getByText(guide.label('Compare'), { exact: true }).click();
-  await guide.press('Run');
+  await main.getByRole('button', { name: guide.label('Run'), exact: true }).click();
   await expect(guide.find('button', 'Copy as Markdown')).toBeVisible();
   await expect(main).toContainText(choose('2 records', '레코드 2개'));
 }
