@@ -55,7 +55,10 @@ async function expectRowsNear(grid: Locator, offset: number): Promise<void> {
   await expect.poll(isRendered).toBe(true);
 }
 
-test('loads the records of a 50,000-record batch on demand while scrolling', async ({ page, lab }) => {
+test('loads the records of a 50,000-record batch on demand while scrolling', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-huge-'));
   writeLog(folder);
   const ui = new LabPage(page);

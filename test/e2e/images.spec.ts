@@ -44,10 +44,9 @@ async function render(page: Page, svg: string): Promise<Buffer> {
     .finally(() => viewer.close());
 }
 
-test('saves and copies diagrams as they are on screen, with the parts that are scrolled away', async ({
-  page,
-  lab,
-}) => {
+test('saves and copies diagrams as they are on screen, with the parts that are scrolled away', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const diagram = page.getByRole('tabpanel');
   const violations: string[] = [];

@@ -125,7 +125,7 @@ test('shows the time of each record, marker and batch, and jumps to it', async (
   });
 });
 
-test('gives different keys and values different labels', async ({ page, lab }) => {
+test('gives different keys and values different labels', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   for (const [index, [family, texts]] of Object.entries(FAMILIES).entries()) {

@@ -61,11 +61,9 @@ async function writeOrders(bootstrap: string): Promise<void> {
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 }
 
-test('names the partitions that a search skipped, and shows their records once they are back', async ({
-  page,
-  lab,
-  cluster,
-}) => {
+test('names the partitions that a search skipped, and shows their records once they are back', {
+  tag: '@long',
+}, async ({ page, lab, cluster }) => {
   const ui = new LabPage(page);
   const dialog = page.getByRole('dialog');
   const offline = page.getByText('This partition has no reachable leader');

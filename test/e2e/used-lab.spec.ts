@@ -28,49 +28,50 @@ async function readPage(page: Page, path: string): Promise<readonly string[]> {
   return headlines;
 }
 
-test('keeps an experiment over a relaunch, and reports one that a kill has lost', async ({
-  page,
-  lab,
-}, testInfo) => {
-  const ui = new LabPage(page);
-  const relaunch = async () => {
-    await lab.quit();
-    await lab.launch();
-    await page.goto(lab.url);
-    await ui.goTo('Sandbox');
-  };
-  await relaunch();
-  await expect(ui.clients.getByText('stopped')).toHaveCount(2);
+test(
+  'keeps an experiment over a relaunch, and reports one that a kill has lost',
+  { tag: '@long' },
+  async ({ page, lab }, testInfo) => {
+    const ui = new LabPage(page);
+    const relaunch = async () => {
+      await lab.quit();
+      await lab.launch();
+      await page.goto(lab.url);
+      await ui.goTo('Sandbox');
+    };
+    await relaunch();
+    await expect(ui.clients.getByText('stopped')).toHaveCount(2);
 
-  const dialog = new ExportDialog(page);
-  await dialog.openSavedRun('The broker rejected A’s write');
-  const summary = await dialog.root.getByText(/topics, \d+ steps/).textContent();
-  await dialog.root.getByText('Web page', { exact: true }).click();
-  const path = testInfo.outputPath('run.html');
-  await (await dialog.download()).saveAs(path);
-  expect(summary).toContain(`${readReplayPage(path).steps.length} steps`);
-  for (const width of [390, 1366]) {
-    await page.setViewportSize({ width, height: 1400 });
-    expect(await readPage(page, path)).toEqual(
-      expect.arrayContaining([
-        toHeadline('process', { change: 'killed', isOpen: 'true' }),
-        toHeadline('zombie', { by: 'B' }),
-        toHeadline('fenced', { call: 'write', by: 'B', cause: 'newInstance' }),
-      ]),
-    );
-  }
+    const dialog = new ExportDialog(page);
+    await dialog.openSavedRun('The broker rejected A’s write');
+    const summary = await dialog.root.getByText(/topics, \d+ steps/).textContent();
+    await dialog.root.getByText('Web page', { exact: true }).click();
+    const path = testInfo.outputPath('run.html');
+    await (await dialog.download()).saveAs(path);
+    expect(summary).toContain(`${readReplayPage(path).steps.length} steps`);
+    for (const width of [390, 1366]) {
+      await page.setViewportSize({ width, height: 1400 });
+      expect(await readPage(page, path)).toEqual(
+        expect.arrayContaining([
+          toHeadline('process', { change: 'killed', isOpen: 'true' }),
+          toHeadline('zombie', { by: 'B' }),
+          toHeadline('fenced', { call: 'write', by: 'B', cause: 'newInstance' }),
+        ]),
+      );
+    }
 
-  await lab.user.commitRoutinely(await lab.user.startProducer('late'), 1);
-  lab.process.kill('SIGKILL');
-  await relaunch();
-  await expect(page.getByText('The last steps of the previous run cannot be replayed')).toBeVisible();
-  await expect(ui.clients.getByText('stopped')).toHaveCount(3);
-  await expect(ui.button('Replay that run')).toBeHidden();
-  await page.keyboard.press('s');
-  await page.getByRole('menuitem', { name: /^The broker rejected A’s write/ }).click();
-  const control = new StepControl(page);
-  await control.counter.click();
-  await expect(
-    control.list.getByText(toHeadline('process', { change: 'killed', isOpen: 'false' })),
-  ).toBeVisible();
-});
+    await lab.user.commitRoutinely(await lab.user.startProducer('late'), 1);
+    lab.process.kill('SIGKILL');
+    await relaunch();
+    await expect(page.getByText('The last steps of the previous run cannot be replayed')).toBeVisible();
+    await expect(ui.clients.getByText('stopped')).toHaveCount(3);
+    await expect(ui.button('Replay that run')).toBeHidden();
+    await page.keyboard.press('s');
+    await page.getByRole('menuitem', { name: /^The broker rejected A’s write/ }).click();
+    const control = new StepControl(page);
+    await control.counter.click();
+    await expect(
+      control.list.getByText(toHeadline('process', { change: 'killed', isOpen: 'false' })),
+    ).toBeVisible();
+  },
+);
