@@ -77,3 +77,24 @@ test('a pasted list gives the right next order after a second instance, a reload
   await b.editor.getByRole('button', { name: 'Replace the list' }).click();
   await expect(b.nextRecord).toContainText('next x-');
 });
+
+test('a paste replaces the selected part of a list that has Windows line ends', async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const { editor, nextRecord } = await ui.addProducer();
+  await nextRecord.click();
+  await editor.getByRole('radio', { name: 'List' }).click();
+  const text = editor.getByLabel('Text of the list');
+  const count = editor.getByRole('status');
+  await paste(text, ORDERS.join('\r\n'));
+  await expect(count).toHaveText('20 records');
+  await text.selectText();
+  await paste(text, ORDERS.slice(0, 5).join('\r\n'));
+  await expect(count).toHaveText('5 records');
+
+  // The editor inserts a text that is too long for the field by itself.
+  await text.press('ControlOrMeta+End');
+  await paste(text, `\r\n${ORDERS[0]}`.repeat(1000));
+  await expect(count).toHaveText('1,005 records');
+});

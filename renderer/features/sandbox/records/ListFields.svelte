@@ -33,8 +33,9 @@
   /** Keeps a long text out of the field, and reads a text that replaces the whole list afresh. */
   function paste(event: ClipboardEvent & { currentTarget: HTMLTextAreaElement }): void {
     const pasted = event.clipboardData?.getData('text/plain') ?? '';
-    const { selectionStart, selectionEnd } = event.currentTarget;
-    const [before, after] = [text.slice(0, selectionStart), text.slice(selectionEnd)];
+    // The selection refers to the field's value, in which each CRLF of `text` is one character.
+    const { value, selectionStart, selectionEnd } = event.currentTarget;
+    const [before, after] = [value.slice(0, selectionStart), value.slice(selectionEnd)];
     const isWhole = isLong || (before + after).trim() === '';
     if (pasted === '' || (!isWhole && pasted.length <= EDITABLE_LENGTH_MAX)) return;
     event.preventDefault();
