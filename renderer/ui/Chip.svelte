@@ -1,23 +1,26 @@
 <script lang="ts">
   /** A pill with a glyph and label for a status or count. */
+  import type { RecordStatus } from '#core/inspect/views/log-views.ts';
   import Glyph from '../drawings/glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS, type GlyphName } from '../drawings/glyphs/glyph-name.ts';
   import { useText } from '../i18n/use-text.svelte.ts';
 
+  /** A neutral chip has no glyph. The label of a record's status defaults to the name of that status. */
+  type Content =
+    | { readonly glyph?: GlyphName | null; readonly label: string }
+    | { readonly glyph: RecordStatus; readonly label?: undefined };
+
   interface Props {
-    /** Omit it for a neutral chip. */
-    readonly glyph?: GlyphName | null;
-    /** Defaults to the glyph's name. */
-    readonly label?: string | undefined;
     /** Omits the background, for use in tables. */
     readonly isFlat?: boolean;
     /** Allows a long label to wrap. */
     readonly wraps?: boolean;
   }
 
-  const { glyph = null, label, isFlat = false, wraps = false }: Props = $props();
+  const props: Props & Content = $props();
+  const { glyph, isFlat, wraps } = $derived(props);
   const text = useText();
-  const displayLabel = $derived(label ?? (glyph ? text.t(`glyph.${glyph}`) : ''));
+  const displayLabel = $derived(props.label === undefined ? text.t(`glyph.${props.glyph}`) : props.label);
   const colour = $derived(glyph ? `var(--${GLYPH_COLOURS[glyph]})` : undefined);
   const background = $derived(
     isFlat || glyph === 'open' ? 'transparent' : glyph ? `var(--${GLYPH_BACKGROUNDS[glyph]})` : undefined,

@@ -3,7 +3,7 @@
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import type { ProcessState } from '#core/lab-api/views/lab-views.ts';
 
-/** Outcome of a check. `holds` is shown as "confirmed" and `depends` as "varies by Kafka version". */
+/** Outcome of a check. Its glyph has no name of its own, so the text beside it gives the meaning. */
 export type CheckOutcome =
   'holds' | 'depends' | 'contradicted' | 'fails' | 'inconclusive' | 'observed' | 'notRun';
 
