@@ -40,7 +40,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '토픽 {count}개의 생성 시각을 알 수 없어 트랜잭션 ID와 컨슈머 그룹을 토픽 이름으로 고릅니다. 이름이 같은 예전 토픽의 ID와 그룹도 들어갈 수 있습니다.',
   'snapshots.check.deletedTopicsOmitted': '삭제된 토픽 {count}개는 제외됩니다.',
   'snapshots.check.deletedRecordsOmitted':
-    '파티션 {count}개에서 삭제된 레코드를 제외했습니다. 남은 레코드가 함께 들어 있는 세그먼트는 삭제된 레코드 없이 다시 썼습니다.',
+    '파티션 {count}개의 삭제된 레코드는 제외됩니다. 남은 레코드가 함께 들어 있는 세그먼트는 삭제된 레코드 없이 다시 씁니다.',
   'snapshots.check.deletedRequestsOmitted': '삭제된 레코드가 들어 있는 요청 {count}개는 제외됩니다.',
   'snapshots.check.notFilterable':
     '{file}: 손상되었거나 읽을 수 없는 데이터는 필터링할 수 없어 {bytes, number}바이트가 제외됩니다.',
