@@ -1,11 +1,12 @@
 <script lang="ts">
+  /** A batch that has left the buffer: its records, its result, why it left and its size. */
+
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import { joinNames } from '../object-names.ts';
-  /** A batch that has left the buffer: its records, its result, why it left and its size. */
   import AppendedRecord from './AppendedRecord.svelte';
   import { compareSize, formatBatchResult, formatWait, getTone } from './batch-labels.ts';
 

@@ -1,10 +1,11 @@
 <script lang="ts">
+  /** A batch in the buffer, to scale against batch.size, and the rest of its linger.ms. */
+
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import { joinNames } from '../object-names.ts';
-  /** A batch in the buffer, to scale against batch.size, and the rest of its linger.ms. */
   import AppendedRecord from './AppendedRecord.svelte';
   import { compareSize, formatWait, getTone } from './batch-labels.ts';
   import { stackRecords } from './producer-layout.ts';

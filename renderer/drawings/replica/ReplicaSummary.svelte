@@ -1,11 +1,12 @@
 <script lang="ts">
+  /** The line above the replica diagram: the partition, its leader and its ISR. */
+
   import type { Snippet } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TermText from '../../ui/terms/TermText.svelte';
   import { useLayers } from '../figure-layers.ts';
-  /** The line above the replica diagram: the partition, its leader and its ISR. */
   import Label from '../labels/Label.svelte';
   import { fitPartition } from '../labels/labels.ts';
 

@@ -1,8 +1,9 @@
 <script lang="ts">
+  /** The layer of connectors above a system diagram, and the messages that travel along them. */
+
   import type { SystemLink, SystemMessage, SystemView } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
-  /** The layer of connectors above a system diagram, and the messages that travel along them. */
   import { useNeighbours } from '../labels/neighbours.ts';
   import { KEYFRAME_MS } from '../player.svelte.ts';
   import { type Boxes, cutCurve, layoutCurves, toPath } from './connector-layout.ts';

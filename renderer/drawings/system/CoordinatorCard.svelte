@@ -1,7 +1,8 @@
 <script lang="ts">
+  /** The current epoch or generation of one ID, its state, and the reasons for its latest changes. */
+
   import type { Snippet } from 'svelte';
   import type { SystemNode } from '#core/lab-api/views/system-views.ts';
-  /** The current epoch or generation of one ID, its state, and the reasons for its latest changes. */
   import Label from '../labels/Label.svelte';
   import type { Labels } from '../labels/labels.ts';
 

@@ -1,4 +1,6 @@
 <script lang="ts">
+  /** The coordinators' cards for some transactional IDs and a group. */
+
   import type { Snippet } from 'svelte';
   import { joinFirst } from '#core/base/join-first.ts';
   import type { TopicPartition } from '#core/base/topic-partition.ts';
@@ -14,7 +16,6 @@
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import StateGlyph from '../glyphs/StateGlyph.svelte';
-  /** The coordinators' cards for some transactional IDs and a group. */
   import { Labels } from '../labels/labels.ts';
   import CauseNote from './CauseNote.svelte';
   import ComparisonNote from './ComparisonNote.svelte';

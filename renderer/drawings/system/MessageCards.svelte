@@ -1,10 +1,11 @@
 <script lang="ts">
+  /** The cards of waiting messages. Each card names its ends, because a connector needs both on screen. */
+
   import type { Snippet } from 'svelte';
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useHighlight } from '../../ui/controls/highlight.ts';
   import { keyBy } from '../../ui/key-by.ts';
-  /** The cards of waiting messages. Each card names its ends, because a connector needs both on screen. */
   import { useNeighbours } from '../labels/neighbours.ts';
   import { formatTransaction } from './cause-labels.ts';
   import {

@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { formatId } from '#core/base/format-message.ts';
   /**
    * The partition's producer state: each producer ID's epoch, last sequence, last five batches and open transaction.
    */
+
+  import { formatId } from '#core/base/format-message.ts';
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { ProducerSummaryView } from '#core/inspect/views/summary-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

@@ -20,6 +20,7 @@ const RECORD_COUNT_MAX = 1000;
 /** A longer text, in UTF-16 code units, would make a text field slow. */
 export const EDITABLE_LENGTH_MAX = 65_536;
 
+/** The kind of records that a producer sends. */
 export type RecordsMode = 'pattern' | 'list';
 type OwnRecords = InputOf<'producers.setRecords'>['records'];
 

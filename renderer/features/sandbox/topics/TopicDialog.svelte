@@ -1,8 +1,9 @@
 <script lang="ts">
+  /** The dialog that creates, edits or deletes a topic. */
+
   import { untrack } from 'svelte';
   import { TOPIC_NAME } from '#core/base/topic-partition.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
-  /** The dialog that creates, edits or deletes a topic. */
   import { listNamedTopics } from '#core/lab-api/record-template.ts';
   import type { ForeignRecords, LogConfigs } from '#core/lab-api/views/cleanup-views.ts';
   import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
