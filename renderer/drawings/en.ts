@@ -15,13 +15,6 @@ export const drawingsEn = {
   'glyph.paused': 'paused',
   'glyph.fenced': 'fenced',
   'glyph.dead': 'dead',
-  'glyph.holds': 'confirmed',
-  'glyph.depends': 'varies by Kafka version',
-  'glyph.fails': 'failed',
-  'glyph.inconclusive': 'inconclusive',
-  'glyph.contradicted': 'course differs from Kafka',
-  'glyph.observed': 'observed only',
-  'glyph.notRun': 'not run',
   'glyph.waiting': 'waiting',
 
   'lane.received': 'received',
@@ -94,7 +87,8 @@ export const drawingsEn = {
   'epochHistory.timeout': 'aborted by timeout',
   'epochHistory.producerIdRotated': 'producer ID rotated',
   'epochHistory.unknown': 'unknown cause',
-  'epochHistory.entryName': 'epoch {epoch}, {cause}{holders, select, none {} other {, held by {holders}}}',
+  'epochHistory.entryName':
+    'epoch {epoch}, {cause}{count, plural, =0 {} one {, {holders} holds this epoch} other {, {holders} hold this epoch}}',
   'epochHistory.earlierProducerId': 'PID {producerId}, {count, plural, one {# epoch} other {# epochs}}',
   'epochHistory.name': 'Epoch history',
   'epochHistory.unknownClient': 'a client',

@@ -17,13 +17,6 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'glyph.paused': '일시 정지됨',
   'glyph.fenced': '펜싱됨',
   'glyph.dead': '종료됨',
-  'glyph.holds': '확인됨',
-  'glyph.depends': 'Kafka 버전별로 다름',
-  'glyph.fails': '실패',
-  'glyph.inconclusive': '판단 불가',
-  'glyph.contradicted': '강의가 Kafka와 다름',
-  'glyph.observed': '관찰 전용',
-  'glyph.notRun': '실행 전',
   'glyph.waiting': '대기 중',
 
   'lane.received': '건 수신',
@@ -97,7 +90,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'epochHistory.producerIdRotated': '프로듀서 ID 교체',
   'epochHistory.unknown': '원인을 알 수 없음',
   'epochHistory.entryName':
-    '에포크 {epoch}, {cause}{holders, select, none {} other {, 사용한 프로듀서: {holders}}}',
+    '에포크 {epoch}, {cause}{count, plural, =0 {} other {, {holders} 프로듀서가 사용}}',
   'epochHistory.earlierProducerId': 'PID {producerId}, 에포크 {count, number}개',
   'epochHistory.name': '에포크 이력',
   'epochHistory.unknownClient': '클라이언트',

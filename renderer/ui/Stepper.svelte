@@ -1,8 +1,5 @@
 <script lang="ts">
-  /**
-   * Step navigation for the demo. Each button's accessible name is its step number, and the step's label is
-   * its accessible description. This keeps the name distinct from that of the demo's main button, which uses the label.
-   */
+  /** Step navigation for the demo. A button's name starts with its number, unlike the demo's main button, which has the same label. */
   import { useText } from '../i18n/use-text.svelte.ts';
 
   interface Props {
@@ -20,7 +17,6 @@
 
   const { name, steps, slotCount = 0, current, onStep, reachable }: Props = $props();
   const text = useText();
-  const id = $props.id();
   let width = $state(0);
   const slots = $derived(Math.max(slotCount, steps.length));
   const getCentreX = (step: number) => (width * (step - 0.5)) / slots;
@@ -45,8 +41,6 @@
           type="button"
           class={{ current: isCurrent, done: isDone }}
           aria-current={isCurrent ? 'step' : undefined}
-          aria-label={text.t('stepper.step', { step, count: steps.length })}
-          aria-describedby="{id}-{step}"
           disabled={step > reachable}
           onclick={() => onStep(step)}
         >
@@ -62,7 +56,8 @@
               <text y="18.5">{step}</text>
             {/if}
           </svg>
-          <span id="{id}-{step}">{label}</span>
+          <span class="sr-only">{text.t('stepper.step', { step, count: steps.length })}:</span>
+          <span>{label}</span>
         </button>
       </li>
     {/each}
@@ -100,6 +95,7 @@
     justify-content: center;
   }
   button {
+    position: relative;
     display: flex;
     flex: 1;
     flex-direction: column;

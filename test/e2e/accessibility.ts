@@ -2,8 +2,6 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 
 const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-/** Cells, boxes and rows show abbreviations such as `+3`, which their accessible names spell out and do not repeat. */
-const UNMET_RULES = ['label-content-name-mismatch'];
 
 /** Checks the page against WCAG 2.2 AA with axe. */
 export async function expectNoViolations(page: Page, label: string): Promise<void> {
@@ -12,7 +10,6 @@ export async function expectNoViolations(page: Page, label: string): Promise<voi
     .setLegacyMode()
     .options({ resultTypes: ['violations'] })
     .withTags(AXE_TAGS)
-    .disableRules(UNMET_RULES)
     .analyze();
   const found = violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`);
   expect(found, label).toEqual([]);

@@ -30,7 +30,7 @@ test('opens the sample from an empty state without modifying it', { tag: '@long'
   await expect(page.getByText('6 transactional IDs')).toBeVisible();
   await ui.goTo('Logs');
   await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
-  await page.getByRole('main').getByRole('button', { name: 'orders-2', exact: true }).click();
+  await ui.partition('orders-2').click();
   await expect(page.getByRole('grid', { name: 'Records of orders-2' })).toContainText(/committed.+open/s);
   await new SourceMenu(page).choose('Close sample');
   await new SourceMenu(page).choose('Open a directory or file');

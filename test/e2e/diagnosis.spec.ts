@@ -12,7 +12,7 @@ test.describe('an opened directory', () => {
   test('explains a pasted exception and links to the evidence', async ({ page, lab }) => {
     const ui = new LabPage(page);
     await page.goto(lab.url);
-    await expect(ui.button('orders-2')).toBeVisible();
+    await expect(ui.partition('orders-2')).toBeVisible();
     await ui.goTo('Doctor');
     await expect(page.getByText('Kafka does not store rejected requests')).toBeVisible();
     await page.getByRole('tab', { name: 'Error' }).click();
@@ -44,9 +44,9 @@ test.describe('an opened directory', () => {
     // The table needs room for the transactional ID beside these values.
     await page.setViewportSize({ width: 1600, height: 900 });
     await page.goto(lab.url);
-    await expect(ui.button('orders-2')).toHaveAccessibleDescription('Blocked LSO');
+    await expect(ui.partition('orders-2')).toHaveAccessibleDescription(/^Blocked LSO LEO \d+$/);
     await expect(page.getByRole('row', { name: /^23 [\d:.]+ ABORT marker/ })).toContainText('tx-b');
-    await ui.button('orders-2').click();
+    await ui.partition('orders-2').click();
     await expect(page.getByRole('note', { name: 'Blocked LSO' })).toContainText('tx-open (PID 6, epoch 0)');
     await expectNoViolations(page, 'Logs');
 
@@ -78,7 +78,7 @@ test.describe('two findings of one kind', () => {
   test('share a row, and show their commands on request', async ({ page, lab }) => {
     const ui = new LabPage(page);
     await page.goto(lab.url);
-    await expect(ui.button('orders-2')).toBeVisible();
+    await expect(ui.partition('orders-2')).toBeVisible();
     await ui.goTo('Doctor');
     const findings = page.getByRole('article');
     await expect(findings).toHaveCount(2);

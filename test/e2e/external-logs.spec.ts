@@ -132,9 +132,8 @@ test('opens an Apache Kafka log directory and shows its offset summary and the t
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await openPath(page, LOG_DIRECTORY);
-  const tree = page.getByRole('region', { name: 'Partitions' });
   await expect(new SourceMenu(page).selected('data')).toBeVisible();
-  await tree.getByRole('button', { name: 'orders-0', exact: true }).click();
+  await ui.partition('orders-0').click();
 
   await test.step('compute the offset summary', async () => {
     await page.getByRole('radio', { name: 'Offset summary' }).click();

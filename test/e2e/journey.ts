@@ -36,7 +36,7 @@ export async function followJourney(
   await saveAndOpen(dialog);
   await expect(ui.button('Snapshot details')).toBeVisible();
   await ui.goTo('Logs');
-  await ui.button('payments-0').click();
+  await ui.partition('payments-0').click();
   await ui.page.getByRole('grid', { name: 'Records of payments-0' }).getByText('ABORT marker').click();
   await expect(ui.inspector).toContainText('Ongoing → PrepareAbort → CompleteAbort');
 }

@@ -89,7 +89,7 @@ test('follows a tombstone through compaction and retention', { tag: '@long' }, a
   await expect(page.getByRole('main')).toContainText('records deleted');
   await expect(ui.status).not.toContainText('tombstone');
   await ui.goTo('Logs');
-  await ui.button('members-0').click();
+  await ui.partition('members-0').click();
   await expect(page.getByText('This partition’s records were deleted')).toBeVisible();
 });
 

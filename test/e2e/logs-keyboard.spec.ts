@@ -17,7 +17,7 @@ async function openPath(page: Page, file: string): Promise<void> {
 }
 
 async function openPartition(page: Page, name: string): Promise<Locator> {
-  await page.getByRole('button', { name, exact: true }).last().click();
+  await new LabPage(page).partition(name).click();
   const grid = page.getByRole('grid', { name: `Records of ${name}` });
   await expect(grid).toBeVisible();
   return grid;

@@ -10,7 +10,7 @@ test('the Logs area shows the records, markers and index entries written by the 
   await ui.open(lab.url);
   await ui.playDemo();
   await ui.goTo('Logs');
-  await page.getByRole('button', { name: 'demo-orders-0', exact: true }).click();
+  await ui.partition('demo-orders-0').click();
   const records = page.getByRole('grid', { name: 'Records of demo-orders-0' });
   const rows = records.getByRole('row');
   await expect(rows).toHaveCount(1 + 10);

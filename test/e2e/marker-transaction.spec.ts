@@ -14,7 +14,7 @@ test('leads from a marker of the sample to its records, index entry and state re
   const link = (name: string) => ui.inspector.getByRole('button', { name });
   await ui.open(lab.url);
   await new SourceMenu(page).choose('Open the sample logs');
-  await ui.button('orders-0').click();
+  await ui.partition('orders-0').click();
   await page.getByRole('grid', { name: 'Records of orders-0' }).getByText('ABORT marker').click();
   await expect(ui.inspector).toContainText('4 in 2 segments');
   await expect(link('Ongoing → PrepareAbort → CompleteAbort')).toBeInViewport();

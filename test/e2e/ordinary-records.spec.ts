@@ -139,7 +139,7 @@ for (const [family, texts] of Object.entries(FAMILIES))
         // Logs does not mark duplicates, so the offset of a duplicate is its own.
         await expectVisible(
           'the segment map',
-          page.getByRole('button', { name: /^batch at offset/ }),
+          page.getByRole('button', { name: /batch at offset/ }),
           (labels) =>
             OFFSET_LABEL.test(toLabel(labels.at(-1)))
               ? expectNoDuplicate(labels)
@@ -176,7 +176,7 @@ for (const [family, names] of Object.entries(FAMILIES)) {
     await expectVisible('the tree', tree.getByRole('heading'), expectAllDistinct);
     const titles: string[][] = [];
     for (const topic of topics) {
-      await tree.getByRole('button', { name: `${topic}-0`, exact: true }).click();
+      await ui.partition(`${topic}-0`).click();
       await page
         .getByRole('grid', { name: `Records of ${topic}-0` })
         .getByText('paid')

@@ -73,7 +73,7 @@ async function commit(ui: LabPage, topic: string, messages: kafkajs.Message[]) {
 
 async function openLog(ui: LabPage, page: Page, topic: string): Promise<Locator> {
   await ui.goTo('Logs');
-  await ui.button(`${topic}-0`).click();
+  await ui.partition(`${topic}-0`).click();
   await expect(page.getByRole('grid', { name: `Records of ${topic}-0` })).toContainText('COMMIT marker');
   return findTable(page);
 }
@@ -92,7 +92,7 @@ test('shows the time of each record, marker and batch, and jumps to it', async (
   await producer.send({ topic: 'orders', messages: [{ value: 'timeless', timestamp: '-1' }] });
   await producer.disconnect();
   await ui.goTo('Logs');
-  await ui.button('orders-0').click();
+  await ui.partition('orders-0').click();
   const table = findTable(page);
   const jumpTo = async (time: string, offset: number) => {
     await page.getByRole('searchbox', { name: 'Jump to an offset or a time' }).fill(time);

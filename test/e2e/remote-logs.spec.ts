@@ -62,7 +62,7 @@ test('follows what another application does on a remote cluster', async ({ page,
 
   await test.step('the records of a deleted topic leave the screen', async () => {
     await ui.goTo('Logs');
-    await page.getByRole('button', { name: `${topic}-0`, exact: true }).click();
+    await ui.partition(`${topic}-0`).click();
     await expect(ui.inspector).toContainText('stuck');
     await ui.showInLogs('Hex view');
     await admin.deleteTopics({ topics: [topic] });

@@ -84,7 +84,7 @@ test('names the partitions that a search skipped, and shows their records once t
   });
 
   await test.step('open a partition that has no leader', async () => {
-    await ui.button('orders-1').click();
+    await ui.partition('orders-1').click();
     await expect.soft(offline).toBeVisible();
     await cluster.control('start 2');
     await expect(page.getByRole('row', { name: /order-1/ })).toBeVisible();
@@ -95,7 +95,7 @@ test('names the partitions that a search skipped, and shows their records once t
   await test.step('open a partition while all brokers are down', async () => {
     await cluster.control('kill 1', 'kill 2', 'kill 3');
     await expect(page.getByText(`Cannot connect to any broker of ${cluster.bootstrap}`)).toBeVisible();
-    await ui.button('orders-2').click();
+    await ui.partition('orders-2').click();
     await expect(offline).toBeVisible();
     await cluster.control('start 1', 'start 2', 'start 3');
     await expect(page.getByRole('row', { name: /order-2/ })).toBeVisible();

@@ -37,7 +37,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
     await hold.click();
     await expect(page.getByRole('region', { name: 'Active faults' })).toContainText('Replication is held');
     await producer.press('Send');
-    await expect(diagram.getByRole('button', { name: /offset 1: not replicated/ })).toHaveCount(1);
+    await expect(diagram.getByRole('button', { description: /offset 1: not replicated/ })).toHaveCount(1);
     return getRow(
       (await getRow('Leader')
         .getByText(/^Broker \d$/)
@@ -69,7 +69,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
     await expectNoViolations(page, colorScheme);
   }
-  await leader.getByRole('button', { name: /offset 1: truncated/ }).press('Enter');
+  await leader.getByRole('button', { description: /offset 1: truncated/ }).press('Enter');
   await expect(ui.inspector).toContainText('Produce');
 
   leader = await writeToLeader('acks-all', 'all');
@@ -104,7 +104,7 @@ test.describe('on three brokers', () => {
     await page.getByRole('tab', { name: 'Replicas' }).click();
     for (const end of ['Commit', 'Abort', 'Commit'])
       for (const action of ['Send', end]) await producer.press(action);
-    const marker = diagram.getByRole('button', { name: /^COMMIT, offset 5: replicated/ }).first();
+    const marker = diagram.getByRole('button', { description: /^COMMIT, offset 5: replicated/ }).first();
     await marker.click();
     await expect(ui.inspector).toContainText('pay-0 @5');
     const listCut = (elements: Element[]) =>

@@ -58,7 +58,7 @@ test('shows one earlier instant in every area, and disables commands there', { t
   await expect(page.getByRole('row', { name: /payment-service-A.*Produce v/ })).toBeVisible();
   await expect(page.getByRole('row', { name: /EndTxn/ })).toHaveCount(0);
   await ui.goTo('Logs');
-  await ui.button('payments-0').click();
+  await ui.partition('payments-0').click();
   const rows = page.getByRole('grid', { name: /^Records of/ }).getByRole('row', { name: /^\d/ });
   await expect(rows).toHaveText([/open/]);
 

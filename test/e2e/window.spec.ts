@@ -267,6 +267,7 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
     await goTo(page, area);
     const english = (await collectTexts(page)).filter((text) => ENGLISH.has(text));
     expect(english, area).toEqual([]);
+    await expectNoViolations(page, `${area}, Korean`);
   }
 });
 

@@ -106,10 +106,7 @@ test('saves records, a segment and a partition to the chosen paths', async ({ de
   const window = await desktop.start({ data });
   const { page, labPage } = window;
   await labPage.goTo('Logs');
-  await page
-    .getByRole('region', { name: 'Partitions' })
-    .getByRole('button', { name: 'orders-0', exact: true })
-    .click();
+  await labPage.partition('orders-0').click();
   const log = '00000000000000000000.log';
   const before = fs.readFileSync(path.join(data, 'orders-0', log));
   const save = async (choice: string | RegExp, file: string | null): Promise<void> => {

@@ -357,7 +357,7 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
   for (const label of ['Open a directory or file', 'Connect to a remote cluster'])
     await expect(guide.find('menuitem', label)).toBeVisible();
   await guide.find('menuitem', 'Open the sample logs').click();
-  await expect(page.getByRole('button', { name: 'orders-2', exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^orders-2,/ })).toBeVisible();
   await expect(guide.find('tab', 'Logs')).toHaveAttribute('aria-selected', 'true');
   await guide.goTo('Inspect', 'Doctor');
   const finding = guide.find('article', 'Blocked LSO');

@@ -35,11 +35,11 @@
   }
 
   function formatAccessibleName(entry: EpochHistoryEntry): string {
-    const holders = entry.holders.map(toProcessLabel).join(', ') || 'none';
     return text.t('epochHistory.entryName', {
       epoch: entry.epoch,
       cause: formatCause(entry),
-      holders,
+      holders: entry.holders.map(toProcessLabel).join(', '),
+      count: entry.holders.length,
     });
   }
 </script>

@@ -138,18 +138,24 @@
         aria-selected={index === selectedIndex}
         aria-setsize={fields.length}
         aria-posinset={index + 1}
-        aria-label="{formatFieldRange(field, base)} {field.name} {field.type} {field.value}"
         style:--tint={tints[index] ? `var(--byte-${tints[index]})` : undefined}
         onclick={() => onRowClick(index)}
         onpointermove={() => onHover(index)}
       >
         <span class="position faint truncate">{formatFieldRange(field, base)}</span>
-        <span class="name truncate" style:--depth={Math.min(6, field.depth)} title={field.name}>
+        <!-- A narrow list shortens the name and omits the type. -->
+        <span class="sr-only">{field.name} {field.type}</span>
+        <span
+          class="name truncate"
+          aria-hidden="true"
+          style:--depth={Math.min(6, field.depth)}
+          title={field.name}
+        >
           <span class={['path', { repeated: !hasNewPath(index) }]}>{name.path}</span
           ><span class={['path', 'end', { repeated: !hasNewPath(index) }]}>{getPathEnd(name.path)}</span
           ><span class="truncate">{name.leaf}</span>
         </span>
-        <span class="type faint truncate">{field.type}</span>
+        <span class="type faint truncate" aria-hidden="true">{field.type}</span>
         <span class="value truncate" title={field.value}>{field.value}</span>
       </div>
     {/if}
@@ -171,6 +177,7 @@
     outline-offset: -2px;
   }
   .field {
+    position: relative;
     display: grid;
     grid-template-columns: var(--positions) minmax(96px, 1.1fr) 92px minmax(14ch, 1.4fr);
     gap: 8px;

@@ -83,7 +83,6 @@
       data-names={joinNames(cell.marker || cell.record)}
       data-colour={tone === 'plain' ? undefined : GLYPH_COLOURS[tone]}
       title={description}
-      aria-label={description}
       onclick={() => onSelect(cell)}
     >
       <b class="mono truncate">{formatCell(cell, view, t)}</b>

@@ -34,7 +34,7 @@
   {/if}
 {/snippet}
 
-<div class="cell" style:width="{cell.width}px">
+<div class="cell" style:width="{cell.width}px" title={cell.name || undefined}>
   {#if cell.kind === 'gap' || cell.kind === 'deleted' || cell.kind === 'empty'}
     <span class={['box', cell.kind]}>{cell.detail}</span>
   {:else}
@@ -43,8 +43,6 @@
       class={['box', cell.kind, cell.kind === 'fold' && cell.abort, { marker: isMarker(cell) }]}
       style:--tone={status && `var(--${GLYPH_COLOURS[status]})`}
       style:--tint={status && `var(--${GLYPH_BACKGROUNDS[status]})`}
-      title={cell.name}
-      aria-label={cell.name}
       aria-current={isSelected}
       aria-disabled={onSelect === undefined}
       onclick={onSelect}
@@ -63,6 +61,9 @@
         </b>
         <span class="detail">{@render line(cell.detail, 'fitValue')}</span>
       {/if}
+      {#if cell.name !== cell.detail}
+        <span class="sr-only">{cell.name}</span>
+      {/if}
     </button>
   {/if}
   <span class={{ linked: isLinked || isSelected }}>{cell.offsets}</span>
@@ -79,6 +80,7 @@
     text-align: center;
   }
   .box {
+    position: relative;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-content: center;

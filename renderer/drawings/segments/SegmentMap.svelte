@@ -144,11 +144,12 @@
         {#each showsMoreFiles ? [...files, ...moreFiles] : files as file}
           {const classes = $derived(['file', { corrupt: file.isCorrupt, shown: file.name === openFile }])}
           {#if onFile && file.sizeBytes !== null}
+            {const name = $derived(shortenFileName(file.name))}
             <button
               type="button"
               class={classes}
               title="{file.name}, {formatBytes(file.sizeBytes)}"
-              aria-label={file.isCorrupt ? `${file.name}, ${t('opened.corrupt')}` : file.name}
+              aria-label={file.isCorrupt ? `${name}, ${t('opened.corrupt')}` : name}
               aria-pressed={file.name === openFile}
               onclick={() => onFile(card.segment, file.name)}
             >
@@ -160,15 +161,16 @@
         {/each}
         <Omitted count={card.omittedFiles} />
         {#if onFile && moreFiles.length > 0}
+          {const label = $derived(`${showsMoreFiles ? '−' : '+'}${moreFiles.length}`)}
           <button
             type="button"
             class="file"
             title={t('logs.moreFiles')}
-            aria-label={t('logs.moreFiles')}
+            aria-label="{label}, {t('logs.moreFiles')}"
             aria-expanded={showsMoreFiles}
             onclick={() => (showsMoreFiles = !showsMoreFiles)}
           >
-            {showsMoreFiles ? '−' : '+'}{moreFiles.length}
+            {label}
           </button>
         {/if}
       </div>

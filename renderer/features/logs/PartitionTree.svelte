@@ -110,14 +110,15 @@
             {/if}
             {#each partitions.filter(isListed) as partition (partition.partition)}
               {const name = $derived(formatPartitionLabel(partition))}
+              {const isCorrupt = $derived(!partition.corruptions.every(isRebuildable))}
               <button
                 type="button"
                 class="tree-item mono"
                 aria-current={isOpen(partition) ? 'true' : undefined}
-                aria-label={toLabel(name, !partition.corruptions.every(isRebuildable))}
-                aria-describedby="findings-{name}"
+                aria-describedby="findings-{name} end-{name}"
                 onclick={() => open(partition)}
               >
+                <span class="sr-only">{toLabel(name, isCorrupt)},</span>
                 <span class="truncate split" title={name}
                   >{#if name === topic}
                     {shortenFileName(name)}
@@ -126,12 +127,15 @@
                   {/if}</span
                 >
                 <FindingBadge {partition} id="findings-{name}" />
-                {#if !partition.corruptions.every(isRebuildable)}
+                {#if isCorrupt}
                   <Glyph name="fails" size={12} />
                 {:else if partition.isEndKnown}
-                  <span class="faint">{partition.logEndOffset}</span>
+                  <!-- A screen reader would repeat a name that changes with each record. -->
+                  <span id="end-{name}" class="faint" aria-hidden="true"
+                    ><span class="sr-only">LEO </span>{partition.logEndOffset}</span
+                  >
                 {:else}
-                  <span class="faint" title={text.t('opened.loadingEnd')}>…</span>
+                  <span class="faint" title={text.t('opened.loadingEnd')} aria-hidden="true">…</span>
                 {/if}
               </button>
             {/each}
@@ -163,10 +167,11 @@
               type="button"
               class="tree-item mono"
               aria-current={logs.standaloneFile === name ? 'true' : undefined}
-              aria-label={toLabel(name, corruption !== null)}
+              aria-label={toLabel(shortenFileName(name), corruption !== null)}
+              title={name}
               onclick={() => openFile(name)}
             >
-              <span class="truncate" title={name}>{shortenFileName(name)}</span>
+              <span class="truncate">{shortenFileName(name)}</span>
               {#if corruption !== null}
                 <Glyph name="fails" size={12} />
               {/if}
@@ -219,6 +224,7 @@
     display: flex;
   }
   .tree-item {
+    position: relative;
     display: flex;
     align-items: center;
     justify-content: space-between;

@@ -189,11 +189,11 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'sandbox.details': '전체 출력과 상세 정보',
   'sandbox.suggestions': '추천 실습',
 
-  'sandbox.add.consumer': '컨슈머 추가하기',
+  'sandbox.add.consumer': '컨슈머 추가',
   'sandbox.add.consumer.hint':
     'read_committed 컨슈머를 시작합니다. 이 토픽을 읽는 그룹이 있으면 그 그룹에 참여합니다',
   'sandbox.add.consumer.other': '다른 종류의 컨슈머',
-  'sandbox.add.producer': '프로듀서 추가하기',
+  'sandbox.add.producer': '프로듀서 추가',
   'sandbox.add.producer.hint': '트랜잭션 프로듀서를 시작합니다',
   'sandbox.add.producer.other': '다른 종류의 프로듀서',
   'sandbox.add.processor': '프로세서…',

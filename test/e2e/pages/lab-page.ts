@@ -120,6 +120,13 @@ export class LabPage {
     return this.page.getByRole('button', { name, exact: true });
   }
 
+  /** Locates a partition in the list of Logs, such as `orders-0`. */
+  partition(name: string): Locator {
+    return this.page
+      .getByRole('toolbar', { name: 'Partitions' })
+      .getByRole('button', { name: new RegExp(`^${RegExp.escape(name)},`) });
+  }
+
   /** Locates a demo step button. Its accessible name may include the shortcut ("Pause A Space"). */
   step(name: string): Locator {
     return this.page

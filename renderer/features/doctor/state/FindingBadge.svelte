@@ -7,7 +7,7 @@
 
   interface Props {
     readonly partition: TopicPartition;
-    /** The target of the row's `aria-describedby`. */
+    /** The target of the row's `aria-describedby`. The badge is not part of the row's name. */
     readonly id: string;
   }
 
@@ -19,7 +19,9 @@
 </script>
 
 {#if findings[0]}
-  <span {id} {title} role="img" aria-label={title}><SeverityIcon severity={findings[0].severity} /></span>
+  <span {id} {title} role="img" aria-label={title} aria-hidden="true"
+    ><SeverityIcon severity={findings[0].severity} /></span
+  >
 {/if}
 
 <style>
