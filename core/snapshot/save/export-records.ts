@@ -211,8 +211,8 @@ function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
     : [text, 'utf8'];
 }
 
-/** By default, a lone CR or LF is not quoted when rows end in CRLF. */
-const CSV_OPTIONS = { record_delimiter: 'windows', quoted_match: /[\r\n]/, escape_formulas: true } as const;
+/** The row's end is added separately. With CRLF as its `record_delimiter`, the library would copy every cell to search it. */
+const CSV_OPTIONS = { eof: false, escape_formulas: true } as const;
 
 /** Yields a record as a CSV row in `COLUMNS` order. */
 function* formatCsvRow(record: ExportedRecord): Generator<string, void> {
@@ -222,13 +222,13 @@ function* formatCsvRow(record: ExportedRecord): Generator<string, void> {
   // Only the key, the value and the headers can need escaping.
   const start = `${offset},${timestamp},${verdict},${producerId},${epoch},${sequence},${record.transactionFirstOffset ?? ''},${record.markerOffset ?? ''},`;
   const cells = [key, keyEncoding, value, valueEncoding, headers];
-  if (!cells.some(isLongText)) return yield start + stringify([cells], CSV_OPTIONS);
+  if (!cells.some(isLongText)) return yield `${start}${stringify([cells], CSV_OPTIONS)}\r\n`;
   yield start;
   const quote = (piece: string, isFirst: boolean): string =>
     stringify([[piece]], { quoted: true, eof: false, escape_formulas: isFirst });
   for (const [index, cell] of cells.entries()) {
     if (isLongText(cell)) yield* quoteInPieces(cell, quote);
-    else yield stringify([[cell]], { ...CSV_OPTIONS, eof: false });
+    else yield stringify([[cell]], CSV_OPTIONS);
     yield index === cells.length - 1 ? '\r\n' : ',';
   }
 }
