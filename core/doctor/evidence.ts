@@ -200,7 +200,7 @@ export interface TopicSample extends TopicPartition {
   readonly offsetCounts: readonly number[];
   /** The number of records whose keys were read. */
   readonly keysRead: number;
-  /** The most frequent key and its first offset. Undefined if all keys are null. */
+  /** The most frequent key and its first offset. Undefined if no key is repeated. */
   readonly topKey: { readonly text: string; readonly count: number; readonly offset: number } | undefined;
 }
 

@@ -158,7 +158,7 @@ function describeRedelivery(latest: Redelivery, earlier: readonly Redelivery[]) 
 export const findKeySkew: Rule = ({ samples, target }) =>
   samples.flatMap(({ topic, partition, offsetCounts, topKey, keysRead }) => {
     const [largest = 0, ...others] = offsetCounts;
-    if (topKey === undefined || topKey.count < 2 || others.length === 0) return [];
+    if (topKey === undefined || others.length === 0) return [];
     const keyShare = toPercent(topKey.count, keysRead);
     if (largest < (SKEW_FACTOR * sum(others)) / others.length || keyShare < HOT_KEY_PERCENT) return [];
     return {

@@ -108,11 +108,12 @@ export async function sampleRecords(
       keysRead++;
       if (key === null) continue;
       const id = key.toString('latin1', 0, KEY_BYTES_MAX);
-      const entry = keys.get(id) ?? { text: preview(key) ?? '', count: 0, offset };
-      entry.count++;
+      const entry = keys.get(id) ?? { text: '', count: 0, offset };
+      // Only a repeated key is reported, and most keys are unique.
+      if (++entry.count === 2) entry.text = preview(key) ?? '';
       keys.set(id, entry);
     }
   }
-  const [topKey] = [...keys.values()].sort((a, b) => b.count - a.count);
+  const [topKey] = [...keys.values()].filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
   return { topic, partition, keysRead, topKey };
 }
