@@ -38,6 +38,7 @@ import {
   toUnfinishedPath,
   type UnfinishedRun,
 } from './run-files.ts';
+import { readRunVersion } from './run-version.ts';
 import { toSnapshotError } from './snapshot-error.ts';
 import { SnapshotService, type SnapshotServiceContext } from './snapshot-service.ts';
 
@@ -74,7 +75,8 @@ type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
  * loss only if it also finds the marker file, which exists from a step until that step is saved.
  *
  * Saving, listing and the deletion of excess runs share one queue, so they never overlap. A background save
- * gives way to any other save. A run keeps the path of its first save, so saving it again replaces its file.
+ * gives way to any other save. A run keeps the path of its first save, so saving it again replaces its file,
+ * or writes nothing if the run has not changed.
  * The stored reference to the last visit's file is cleared as soon as the current visit is used, because that
  * file no longer describes the logs. It is set again only after the visit has been saved or completed.
  */
@@ -99,6 +101,8 @@ export class SavedRuns {
   readonly #launchVersions: ReadonlySet<string>;
   /** The files of the runs in progress. */
   readonly #paths = new Map<SavedRunKind, string>();
+  /** For each kind of run, the version that was last written whole, and the state of its file at that time. */
+  readonly #written = new Map<SavedRunKind, { readonly version: string; readonly file: string }>();
   #notices: SavedRunNotice[];
   #isUsed = false;
   #hasUnsavedSteps = false;
@@ -479,10 +483,17 @@ export class SavedRuns {
       await this.#export('demo', listOversizedTopics(this.#lab, 'demo'), signal);
   }
 
-  /** Writes the saved run of the sandbox or the demo, and returns its path. */
+  /** Writes the saved run of the sandbox or the demo unless its file is up to date, and returns its path. */
   async #export(run: SavedRunKind, omittedLogs: readonly string[], signal?: AbortSignal): Promise<string> {
     const path = this.#getPath(run);
-    await this.#exportTo(path, run, omittedLogs, signal);
+    const describeFile = () => JSON.stringify([path, this.#lab.platform.disk.stat(path)]);
+    // Read before the export, so that a change during it causes another.
+    const version = readRunVersion(this.#lab) + JSON.stringify([omittedLogs, this.#readText(run)]);
+    const written = this.#written.get(run);
+    if (written?.version !== version || written.file !== describeFile()) {
+      await this.#exportTo(path, run, omittedLogs, signal);
+      this.#written.set(run, { version, file: describeFile() });
+    }
     this.files.removeUnfinished(path);
     return path;
   }
