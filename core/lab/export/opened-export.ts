@@ -40,7 +40,8 @@ export async function createOpenedExport(
   return {
     readList: async ({ id }) => source.archive?.readList(id, new Task({ clock, signal })) ?? [],
     exportedSelection: archive?.selection,
-    isFromBuiltInBroker: archive?.point === 'turn',
+    // Only the built-in brokers' events are exported.
+    isFromBuiltInBroker: history !== null,
     readTransactions: (id) => readStoredTransactions(disk, partitionFiles, id, new Task({ clock, signal })),
     getHistory: ({ fromMs, toMs }) =>
       history &&

@@ -100,6 +100,16 @@ test('names the built-in broker for its runs, also after they were exported twic
     expect((await exportPage(driver, input)).isFromBuiltInBroker).toBe(true);
 });
 
+test('names the built-in broker for a run that was saved after the brokers had stopped', async () => {
+  const { sandbox, driver } = await startSandbox();
+  await sandbox.send(await sandbox.startProducer({}), 'order');
+  await driver.relaunch();
+  const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);
+  const saved = await driver.open(lastVisit?.path ?? '');
+  for (const input of [saved, await driver.open(await driver.export(saved))])
+    expect((await exportPage(driver, input)).isFromBuiltInBroker).toBe(true);
+});
+
 test('does not name the built-in broker for logs without a run', async () => {
   const { sandbox, driver } = await startSandbox();
   await sandbox.send(await sandbox.startProducer({}), 'order');
