@@ -86,6 +86,7 @@ export const GROUP_STATE = struct({
       clientId: name,
       assignment: nullable(PARTITIONS),
       targetAssignment: nullable(PARTITIONS),
+      subscribedTopicNames: optional(list(name)),
     }),
   ),
   partitions: list(

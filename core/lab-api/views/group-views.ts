@@ -24,6 +24,8 @@ export type GroupMemberView = {
   readonly assignment: readonly Readonly<TopicPartition>[] | null;
   /** The assignment that the member is converging to. Null in a classic group. */
   readonly targetAssignment: readonly Readonly<TopicPartition>[] | null;
+  /** Set only for a member without partitions, and only if they are known. The topics need not exist, and omit those of a KIP-848 regex. */
+  readonly subscribedTopicNames?: readonly string[] | undefined;
 };
 
 /** A group's progress in one partition. */

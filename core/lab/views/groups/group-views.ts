@@ -1,6 +1,6 @@
 import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { CONSUMER_PROTOCOL_TYPE } from '#core/coordinator/group/classic/classic-group.ts';
-import { readEmbeddedAssignment } from '#core/coordinator/group/embedded-protocol.ts';
+import { readEmbeddedAssignment, readSubscribedTopics } from '#core/coordinator/group/embedded-protocol.ts';
 import type {
   ConsumerGroupDescription,
   NamedPartitions,
@@ -38,13 +38,20 @@ function describeClassicMembers(group: GroupDescription): Membership {
   return {
     type: 'classic',
     assignor: group.protocol || null,
-    members: group.members.map(({ memberId, groupInstanceId, clientId, assignment }) => ({
-      memberId,
-      instanceId: groupInstanceId,
-      clientId,
-      assignment: group.protocolType === CONSUMER_PROTOCOL_TYPE ? parseAssignment(assignment) : null,
-      targetAssignment: null,
-    })),
+    members: group.members.map((member) => {
+      const { memberId, groupInstanceId: instanceId, clientId, metadata } = member;
+      const assignment =
+        group.protocolType === CONSUMER_PROTOCOL_TYPE ? parseAssignment(member.assignment) : null;
+      const subscribedTopicNames = assignment?.length === 0 && readSubscribedTopics(metadata);
+      return {
+        memberId,
+        instanceId,
+        clientId,
+        assignment,
+        targetAssignment: null,
+        ...(subscribedTopicNames && { subscribedTopicNames }),
+      };
+    }),
   };
 }
 
@@ -58,13 +65,18 @@ function describeConsumerMembers(group: ConsumerGroupDescription): Membership {
   return {
     type: 'consumer',
     assignor: group.assignorName || null,
-    members: group.members.map(({ memberId, instanceId, clientId, assignment, targetAssignment }) => ({
-      memberId,
-      instanceId,
-      clientId,
-      assignment: flatten(assignment),
-      targetAssignment: flatten(targetAssignment),
-    })),
+    members: group.members.map((member) => {
+      const { memberId, instanceId, clientId, subscribedTopicNames } = member;
+      const assignment = flatten(member.assignment);
+      return {
+        memberId,
+        instanceId,
+        clientId,
+        assignment,
+        targetAssignment: flatten(member.targetAssignment),
+        ...(assignment.length === 0 && { subscribedTopicNames }),
+      };
+    }),
   };
 }
 

@@ -57,21 +57,21 @@ function findGroupWait(
   if (own === undefined && !(isHeld && history.externalClients.find(id, at)?.topics.length === 0))
     return undefined;
   const ownTopics = own?.assignment?.map(({ topic }) => topic) ?? [];
-  const groupTopics = members.flatMap(({ assignment }) => assignment ?? []).map(({ topic }) => topic);
+  const subscribed = own?.subscribedTopicNames ?? [];
   const canTakeOver = ({ assignment, processId }: (typeof silent)[number]) => {
     const isOwned = (topic: string) => assignment?.some((each) => each.topic === topic);
     // A member that has partitions waits only for those of its own topics, and only if their owner has stopped.
     if (ownTopics.length > 0)
       return (!isAlive(position, processId) || isPaused(position, processId)) && ownTopics.some(isOwned);
     if (own?.targetAssignment?.length) return own.targetAssignment.some(({ topic }) => isOwned(topic));
-    // Subscriptions are not recorded, so any other member may read only one of the group's topics.
-    return groupTopics.length > 0 && groupTopics.every(isOwned);
+    return subscribed.some(isOwned);
   };
   const awaited = silent.findLast((member) => isHeld || canTakeOver(member));
-  if (awaited === undefined)
-    return state === 'Stable' && own?.assignment?.length === 0 ? findSurplus(position, group) : undefined;
+  if (awaited === undefined) return state === 'Stable' ? findSurplus(position, group, subscribed) : undefined;
   const { processId, card, instanceId, assignment, timeoutMs, expiresAtMs } = awaited;
-  const owned = assignment?.find(({ topic }) => ownTopics.includes(topic)) ?? assignment?.[0];
+  const owned =
+    assignment?.find(({ topic }) => ownTopics.includes(topic) || subscribed.includes(topic)) ??
+    assignment?.[0];
   const isGone = !isAlive(position, processId);
   // A static member does not leave when it closes. Under KIP-848, it cannot return before its session has ended.
   const advice = instanceId === null ? 'close' : type === 'classic' ? 'restart' : 'none';
@@ -90,10 +90,17 @@ function findGroupWait(
   };
 }
 
-/** The range assignor divides each topic by itself, so the largest topic decides. */
-function findSurplus({ history, at }: Position, { groupId, members }: GroupState): Found | undefined {
+/**
+ * The range assignor divides each topic by itself, so the largest topic decides.
+ * @param subscribed The topics of a member without partitions.
+ */
+function findSurplus(
+  { history, at }: Position,
+  { groupId, members }: GroupState,
+  subscribed: readonly string[],
+): Found | undefined {
   const assigned = members.flatMap(({ assignment }) => assignment ?? []);
-  const [largest] = [...new Set(assigned.map(({ topic }) => topic))]
+  const [largest] = subscribed
     .flatMap((topic) => history.cluster.findTopic(topic, at) ?? [])
     .sort((a, b) => b.partitionCount - a.partitionCount);
   if (largest === undefined || members.length <= largest.partitionCount) return undefined;

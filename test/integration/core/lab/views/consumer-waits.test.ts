@@ -158,6 +158,28 @@ it('does not let a surplus member wait for a topic that it does not read', async
   expect((await read()).slice(0, -1)).toEqual(['A silent', expect.stringContaining('surplusMember')]);
 });
 
+it('blames no other member for a topic that does not exist', async () => {
+  const { consume, read, wait } = await start();
+  const config = { 'allow.auto.create.topics': 'false' };
+  const reader = await consume(config);
+  await consume(config, 'nwes');
+  await wait(10);
+  expect(await read()).toEqual(['none']);
+  reader.kill();
+  await wait(2);
+  expect(await read()).toEqual(['A silent', 'none']);
+});
+
+it('names the topic that a surplus member reads, not the largest of its group', async () => {
+  const { consume, listClients } = await start();
+  await consume({}, 'pay');
+  await consume();
+  await consume();
+  expect((await listClients()).flatMap(({ wait }) => wait ?? [])).toMatchObject([
+    { name: 'surplusMember', values: { topic: 'news', count: 1 } },
+  ]);
+});
+
 it('explains a surplus member until it gets the partition', async () => {
   const { consume, read, wait } = await start();
   const members = { A: await consume(), B: await consume() };
