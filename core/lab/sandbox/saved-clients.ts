@@ -50,15 +50,19 @@ export function restoreClients(
   directory: string,
 ): { readonly isComplete: boolean; readonly stop: Cancel } {
   const state = new StateStore(platform.disk, directory, FILE_NAME);
-  const stored = (state.read(STATE_KEY, CLIENTS) ?? []).map((client) => ({
+  const listed = state.read(STATE_KEY, CLIENTS);
+  const stored = (listed ?? []).map((client) => ({
     ...client,
     settings: parseClientSettings(client.settings),
   }));
   processes.lists.directory = directory;
   for (const { settings, ...client } of stored) if (settings) processes.addStopped({ ...client, settings });
   const isComplete = state.corruption === null && stored.every(({ settings }) => settings);
+  // A transient read error is no corruption, and also returns no clients.
+  if (!isComplete || listed === undefined)
+    processes.lists.spareUnused(stored.map(({ settings }) => settings?.list?.id));
   // The last visit's experiment held the lists that were replaced. Its saved run has them now.
-  if (isComplete) processes.pruneLists();
+  processes.pruneLists();
   const { recordNumbers } = processes;
   recordNumbers.restore(state.read(NUMBERS_KEY, NUMBERS) ?? []);
   for (const [topic, count] of state.read(LETTERS_KEY, LETTERS) ?? [])

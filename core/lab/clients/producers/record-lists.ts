@@ -22,6 +22,8 @@ export class RecordLists {
   readonly #platform: Platform;
   readonly #loaded = new Map<string, readonly ListRecord[]>();
   readonly #writing = new Set<string>();
+  /** See `spareUnused`. */
+  #sparedIds: readonly string[] = [];
 
   constructor(platform: Platform) {
     this.#platform = platform;
@@ -67,13 +69,19 @@ export class RecordLists {
 
   /** Removes every list that is not in use. */
   prune(usedIds: readonly (string | undefined)[]): void {
+    const kept = new Set([...usedIds, ...this.#writing, ...this.heldIds, ...this.#sparedIds]);
+    for (const id of [...this.#loaded.keys(), ...this.#listStoredIds()]) if (!kept.has(id)) this.#remove(id);
+  }
+
+  /** Keeps the files that are not in use now from `prune`, because they can belong to producers that could not be restored. */
+  spareUnused(usedIds: readonly (string | undefined)[]): void {
+    this.#sparedIds = this.#listStoredIds().filter((id) => !usedIds.includes(id));
+  }
+
+  #listStoredIds(): string[] {
     const { directory } = this;
     const files = (directory && ignoreDiskError(() => this.#platform.disk.list(directory))) || [];
-    for (const id of [
-      ...this.#loaded.keys(),
-      ...files.flatMap(({ name }) => LIST_FILE.exec(name)?.[1] ?? []),
-    ])
-      if (!usedIds.includes(id) && !this.#writing.has(id) && !this.heldIds.has(id)) this.#remove(id);
+    return files.flatMap(({ name }) => LIST_FILE.exec(name)?.[1] ?? []);
   }
 
   async #write(id: string, records: readonly ListRecord[]): Promise<void> {

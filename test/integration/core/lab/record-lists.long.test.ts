@@ -3,6 +3,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { createDiskError } from '#core/base/disk-error.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { decodeData } from '#core/lab/clients/producers/producer-plan.ts';
@@ -11,6 +12,7 @@ import { LabClient } from '#core/lab-api/client.ts';
 import { readRecords } from '#core/lab-api/records/read-records.ts';
 import { LIST_BYTES_MAX, LIST_RECORDS_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { deleteRecords } from '../../../support/lab/delete-records.ts';
@@ -362,6 +364,27 @@ test('gives a pattern with a topic and a partition to every instance, and keeps 
     template,
     template,
   ]);
+});
+
+test('keeps a list through a launch that could not read its producer', async () => {
+  const { driver, sim, call, press } = await startWith(ORDERS);
+  const { readFile } = NodeDisk.prototype;
+  const failing = vi.spyOn(NodeDisk.prototype, 'readFile').mockImplementation(function (
+    this: NodeDisk,
+    path,
+  ) {
+    if (path.endsWith('fencepost-clients.json')) throw createDiskError('EIO', path);
+    return readFile.call(this, path);
+  });
+  onTestFinished(() => failing.mockRestore());
+  await driver.relaunch();
+  expect(await listNext(call)).toEqual([]);
+  await press('producers.start', DEFAULT_SETTINGS);
+  await setList(call, 'A', MIXED.slice(4));
+  await sim.settle(sim.lab.stop());
+  failing.mockRestore();
+  await driver.relaunch();
+  expect(await listNext(call)).toEqual(['ORD-1001']);
 });
 
 test('refuses records that cannot be sent, and changes nothing', async () => {
