@@ -18,6 +18,9 @@ import {
   time,
 } from './event-fields.ts';
 
+/** The number of topics that are attributed to one external client. */
+export const CLIENT_TOPICS_MAX = 1_000;
+
 export const ISOLATION = oneOf('read_committed', 'read_uncommitted');
 export const WORKSPACE = oneOf('demo', 'scenario', 'sandbox');
 export const OUTPUT_TONE = oneOf('normal', 'signal', 'good', 'rejected');
@@ -155,7 +158,7 @@ export const EXTERNAL_CLIENT_FIELDS = {
   commitApi: optional(nullable(name)),
   /** The isolation level of its latest Fetch request that returned records. */
   isolation: optional(nullable(ISOLATION)),
-  topics: optional(list(name, 20)),
+  topics: optional(list(name, CLIENT_TOPICS_MAX)),
   transactionalId: optional(nullable(name)),
   groupId: optional(nullable(name)),
   memberId: optional(nullable(name)),

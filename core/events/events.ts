@@ -232,7 +232,7 @@ const DIRECT_EVENTS = {
       fetchRequests: integer,
       /** The size of the Produce requests and the Fetch responses. */
       bytes: integer,
-      /** Up to 20 of the topics that they wrote or read. */
+      /** The topics that they wrote or read, up to `CLIENT_TOPICS_MAX`. */
       topics: list(name),
     },
     'Requests of one client were only counted, because it exceeded the recording rate.',

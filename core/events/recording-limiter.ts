@@ -2,6 +2,7 @@ import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
+import { CLIENT_TOPICS_MAX } from './client-fields.ts';
 import type { BulkRequest, EventBus, PendingEvent, RecordingLimit } from './event-bus.ts';
 import type { EventPayload } from './events.ts';
 
@@ -15,7 +16,6 @@ const UNITS_PER_MS = 0.25;
 const RESUME_MS = 1_000;
 const REPORT_INTERVAL_MS = 500;
 const CLIENTS_MAX = 1_000;
-const TOPICS_MAX = 20;
 /** Per partition. If a follower lags further, its appends are recorded. */
 const RANGES_MAX = 64;
 
@@ -74,7 +74,8 @@ export class RecordingLimiter implements RecordingLimit {
     this.#skipped.set(clientId, skipped);
     skipped[api === 'Produce' ? 'produceRequests' : 'fetchRequests']++;
     skipped.bytes += bytes;
-    for (const topic of request.listTopics()) if (skipped.topics.size < TOPICS_MAX) skipped.topics.add(topic);
+    for (const topic of request.listTopics())
+      if (skipped.topics.size < CLIENT_TOPICS_MAX) skipped.topics.add(topic);
     this.#scheduleReport();
     return true;
   }

@@ -7,7 +7,7 @@ import {
 } from '#core/base/external-process.ts';
 import { prefer } from '#core/base/prefer.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
-import type { ExternalClientState } from '#core/events/client-fields.ts';
+import { CLIENT_TOPICS_MAX, type ExternalClientState } from '#core/events/client-fields.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { AddEntry } from '../entry.ts';
 import { findErrorCode } from '../request.ts';
@@ -17,7 +17,6 @@ import { isEpochError } from './producer-responses.ts';
 import type { Requests } from './requests.ts';
 
 const MEMBERS_MAX = 4_096;
-const TOPICS_MAX = 20;
 const COMMIT_APIS = ['OffsetCommit', 'TxnOffsetCommit'];
 
 /** The APIs that identify a client as a producer or a consumer. Admin clients also send the other group APIs. */
@@ -74,7 +73,10 @@ export function isEstablished({ transactionalId, groupId, topics }: ExternalClie
 /** Returns true if a consumer reads exactly the topics that a producer writes, so that the two do not form a processor. */
 function feeds({ role, topics }: ExternalClient, consumer: ExternalClient): boolean {
   return (
-    role === 'producer' && topics.length > 0 && topics.toSorted().join() === consumer.topics.toSorted().join()
+    role === 'producer' &&
+    topics.length > 0 &&
+    topics.length === consumer.topics.length &&
+    topics.toSorted().join() === consumer.topics.toSorted().join()
   );
 }
 
@@ -258,8 +260,9 @@ export class ExternalClients {
 
 /** Lists a processor's inputs first. Returns the same list if it does not change. */
 function addTopics(topics: readonly string[], used: readonly string[], isInput = false): readonly string[] {
-  if (topics.length >= TOPICS_MAX || used.every((topic) => topics.includes(topic))) return topics;
-  return [...new Set(isInput ? [...used, ...topics] : [...topics, ...used])].slice(0, TOPICS_MAX);
+  if (topics.length >= CLIENT_TOPICS_MAX || used.length === 0) return topics;
+  const all = new Set(isInput ? [...used, ...topics] : [...topics, ...used]);
+  return all.size === topics.length ? topics : [...all].slice(0, CLIENT_TOPICS_MAX);
 }
 
 function followEpoch(

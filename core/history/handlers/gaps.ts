@@ -1,4 +1,5 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
+import { CLIENT_TOPICS_MAX } from '#core/events/client-fields.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { AddEntry, Gap } from '../entry.ts';
 import { PRESENT, type Seq, sliceBy, trimList } from '../timeline.ts';
@@ -6,7 +7,6 @@ import { PRESENT, type Seq, sliceBy, trimList } from '../timeline.ts';
 /** A client's summaries belong to one gap unless they are further apart than this. */
 const PAUSE_MS_MAX = 1_000;
 const CLIENTS_MAX = 1_000;
-const TOPICS_MAX = 20;
 
 /** Joins the summaries of each client above the recording rate into gaps. */
 export class Gaps {
@@ -36,7 +36,7 @@ export class Gaps {
       fromMs: earlier?.fromMs ?? data.fromMs,
       produceRequests: (earlier?.produceRequests ?? 0) + data.produceRequests,
       fetchRequests: (earlier?.fetchRequests ?? 0) + data.fetchRequests,
-      topics: [...new Set([...(earlier?.topics ?? []), ...data.topics])].slice(0, TOPICS_MAX),
+      topics: [...new Set([...(earlier?.topics ?? []), ...data.topics])].slice(0, CLIENT_TOPICS_MAX),
     };
     this.#latest.set(data.clientId, gap);
     this.#states.push(gap);

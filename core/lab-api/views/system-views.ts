@@ -28,7 +28,7 @@ export type SystemClient = ClientSummary & {
   readonly groupId: string | null;
   /** Null for a producer, and for an external consumer that has fetched no records or may share its card. */
   readonly isolation: ExternalClientView['isolation'];
-  /** The topics that it uses, inputs first. */
+  /** The topics that it uses, inputs first. A long list omits some. */
   readonly topics: readonly string[];
   /** A restarted lab process's previous instance, if its epoch is fenced and the transactional ID has had no transaction since the restart. */
   readonly earlier?: ClientSummary | undefined;

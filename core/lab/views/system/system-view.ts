@@ -14,6 +14,8 @@ import { buildProtocolView } from './protocol-view.ts';
 
 /** Dead clients stay listed until the user removes them. */
 const CLIENTS_MAX = 128;
+/** Selecting a card opens the lanes of all its topics. */
+const CARD_TOPICS_MAX = 20;
 
 /**
  * Returns the system view of a lab at its position.
@@ -45,13 +47,15 @@ export function buildSystemView(
   const named = all.filter(({ id, clientId, consumer }) =>
     scope.process ? [id, consumer?.id].includes(scope.process) : scope.clientIds.includes(clientId),
   );
-  const clients = all.filter(
-    (client) =>
-      isWhole ||
-      named.includes(client) ||
-      named.some(({ transactionalId }) => transactionalId && transactionalId === client.transactionalId) ||
-      client.topics.some((topic) => scope.topics.includes(topic)),
-  );
+  const clients = all
+    .filter(
+      (client) =>
+        isWhole ||
+        named.includes(client) ||
+        named.some(({ transactionalId }) => transactionalId && transactionalId === client.transactionalId) ||
+        client.topics.some((topic) => scope.topics.includes(topic)),
+    )
+    .map((client) => ({ ...client, topics: limitTopics(client.topics, scope.topics) }));
   const parts = {
     brokers: listBrokers(state),
     clients,
@@ -65,6 +69,13 @@ export function buildSystemView(
   const skippedMs = sumSkips(state, parts, script?.afterSeq ?? Math.max(0, ...writeSeqs));
   const protocol = script && !script.showsState ? null : buildProtocolView(state, parts, script);
   return { seq: Math.min(at, history.last), ...parts, links, messages, skippedMs, protocol };
+}
+
+/** Returns a client's first topics, those that a figure draws, and the last one, which is a processor's output. */
+function limitTopics(topics: readonly string[], drawn: readonly string[]): readonly string[] {
+  return topics.filter(
+    (topic, index) => index < CARD_TOPICS_MAX - 1 || index === topics.length - 1 || drawn.includes(topic),
+  );
 }
 
 function addWaits(clients: readonly SystemClient[], state: LabState): SystemClient[] {
