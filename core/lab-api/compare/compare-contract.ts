@@ -6,8 +6,11 @@ import type { SummaryStats } from '../views/scenario-views.ts';
 
 /** Each value has a process of its own. */
 export const COMPARE_VALUES_MAX = 8;
+/** The most partitions of a comparison's topic. */
 export const COMPARE_PARTITIONS_MAX = 100;
+/** The highest pace, in records per second. */
 export const COMPARE_RATE_MAX = 100_000;
+/** The number of times that each value is measured. */
 export const COMPARE_ROUNDS = 5;
 /** The value that leaves a setting unset. */
 export const DEFAULT_VALUE = 'default';
@@ -32,6 +35,7 @@ const comparePlan = v.object({
   /** Records per second, or 0 for as fast as possible. */
   rate: integerBetween(0, COMPARE_RATE_MAX),
 });
+/** The setting to vary, its values, and how the records are sent. */
 export type ComparePlan = v.InferOutput<typeof comparePlan>;
 
 /** The measurements of one value. Each has the median and the range of the rounds. */
@@ -89,6 +93,7 @@ export type CompareView = {
   readonly rows: readonly CompareRow[];
 };
 
+/** The `compare.*` calls of `labContract`. */
 export const compareContract = {
   /**
    * Sends a producer's records with each value, on a temporary cluster. The producer need not be running. It cancels an earlier

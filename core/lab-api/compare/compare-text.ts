@@ -112,5 +112,6 @@ const ko: typeof en = {
     '시간은 이 컴퓨터에서 내장 클라이언트와 브로커로 잰 값이며, 운영 클러스터의 성능을 예측하지 않습니다.',
 };
 
+/** The texts by language. */
 export const COMPARE_TEXT = { en, ko };
 export type CompareTextKey = keyof typeof en;

@@ -21,6 +21,7 @@ export type CompareMetric = (typeof COMPARE_METRICS)[number];
 /** The factor between two rounds above which a count's median alone would mislead. */
 const COUNT_SPREAD = 1.2;
 
+/** One measurement in the table. */
 export interface CompareCell {
   /** The median, or null for an empty cell. */
   readonly value: number | null;
@@ -52,6 +53,7 @@ interface Writer {
   readonly name: (...rows: readonly { readonly row: CompareRow }[]) => string;
 }
 
+/** Returns the conclusion, the table and the notes of a comparison. */
 export function describeComparison(view: CompareView, language: ScenarioLanguage): ComparisonText {
   const { plan, rows } = view;
   const say: Writer['say'] = (key, params) => formatMessage(COMPARE_TEXT[language][key], params);

@@ -12,7 +12,9 @@ const LATENCY_GAP_MS = 0.2;
 /** The share of the pace that counts as keeping it. A round's time includes the wait for its last acknowledgement. */
 const PACE_SHARE_MIN = 0.8;
 
+/** A metric by which rows can clearly differ. */
 export type RankedMetric = keyof typeof GAPS;
+/** A row with its measurement of one metric. */
 export type RankedRow = { readonly row: CompareRow; readonly stats: SummaryStats };
 
 /** The rows of a comparison by one metric. */

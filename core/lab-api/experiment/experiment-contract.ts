@@ -31,6 +31,7 @@ const rerunOptions = v.object({
   /** The steps before this one are played at once. */
   firstStop: stepNumber,
 });
+/** The choices with which the user runs an experiment again. */
 export type RerunOptions = v.InferOutput<typeof rerunOptions>;
 
 /** A step of the original run, and what it did this time. */

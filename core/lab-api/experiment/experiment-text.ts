@@ -256,6 +256,7 @@ const ko: Record<ExperimentTextKey, string> = {
   incomplete: '{step}에서 실패했습니다. 이 단계를 그대로 반복하지 못했습니다.',
 };
 
+/** The values of a text's placeholders. */
 export type TextParams = { readonly [name: string]: string | number | boolean };
 
 /** Formats one of the texts. A boolean selects the branch `true` or `other`. */

@@ -34,6 +34,7 @@ const recordChange = v.object({
   /** Set if the records come from an auto-send, directly or through a processor. They are then not compared. */
   isUncounted: v.optional(v.boolean()),
 });
+/** A change in the number of a client's records that have one status. */
 export type RecordChange = v.InferOutput<typeof recordChange>;
 
 /** The schema of `Outcome`. */
@@ -84,6 +85,7 @@ const stepFields = {
   origin: v.optional(v.picklist(['earlier', 'timer'])),
 };
 
+/** A command or a timeout, with its outcome and the lab's condition at its end. */
 export type ExperimentStep = StepAction & v.InferOutput<v.ObjectSchema<typeof stepFields, undefined>>;
 
 /** The schema of `ExperimentStep`. */
@@ -113,6 +115,7 @@ export const OMISSIONS = [
 ] as const;
 export type Omission = (typeof OMISSIONS)[number];
 
+/** The schema of `TransactionVersion`. */
 export const transactionVersion = v.picklist([0, 1, 2]);
 
 /** The schema of `Experiment`. */
@@ -123,6 +126,7 @@ export const EXPERIMENT = v.object({
   steps: list(EXPERIMENT_STEP, EXPERIMENT_LIMITS.steps),
   omissions: list(v.picklist(OMISSIONS), OMISSIONS.length),
 });
+/** The recorded steps, and the cluster on which they began. */
 export type Experiment = v.InferOutput<typeof EXPERIMENT>;
 
 /**

@@ -1,6 +1,7 @@
 /** Adds up and compares outcomes. They are changes, so those of consecutive steps add up to that of both. */
 import { OUTCOME_LABELS_MAX, type Outcome, type RecordChange, STEP_ITEMS_MAX } from './experiment.ts';
 
+/** The outcome of a step that changed nothing. */
 export const NO_OUTCOME: Outcome = { records: [], errors: [], fenced: [] };
 
 const toRowKey = ({ process, topic, status, copies, isUncounted = false }: RecordChange): string =>
@@ -42,6 +43,7 @@ function listFacts({ records, errors, fenced }: Outcome): readonly string[] {
   ].sort();
 }
 
+/** Returns true if two outcomes agree, apart from their labels and an auto-send's records. */
 export function isSameOutcome(a: Outcome, b: Outcome): boolean {
   return listFacts(a).join('\n') === listFacts(b).join('\n');
 }

@@ -101,8 +101,11 @@ export const TOPIC_RESULT = struct({
 
 /** The records that an experiment's clients wrote to a topic, and their outcome. */
 export type TopicResult = Value<typeof TOPIC_RESULT>;
+/** The counts of one partition, and the end of the experiment's part of its log. */
 export type PartitionResult = Value<typeof partition>;
+/** A data batch or a marker in a result. */
 export type ResultBatch = Value<typeof batch>;
+/** A producer's card in the delivery diagram. */
 export type ResultProducer = Value<typeof producer>;
 /** The result of a run. It has no topics if the run's history is not available. */
 export type RunResult = { readonly topics: readonly TopicResult[] };

@@ -85,7 +85,9 @@ export const STEP_INPUTS = {
   'clients.restore': v.object({ settings: clientSettings, listPosition }),
 } as const;
 
+/** The kind of a step. */
 export type StepCall = keyof typeof STEP_INPUTS;
+/** The input of one kind of step. */
 export type StepInput<Call extends StepCall> = v.InferOutput<(typeof STEP_INPUTS)[Call]>;
 /** What a step does. */
 export type StepAction<Call extends StepCall = StepCall> = {

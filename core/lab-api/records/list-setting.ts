@@ -16,6 +16,7 @@ export const listPosition = integerBetween(0, LIST_RECORDS_MAX);
 /** Where a list came from. `name` is that of its file, or empty. */
 export const listOrigin = { name: v.pipe(v.string(), v.maxLength(1000)), reading: listReading };
 
+/** The reference to a stored list in a producer's settings. */
 export const listSetting = v.object({
   id: v.pipe(v.string(), v.regex(LIST_ID)),
   count: integerBetween(1, LIST_RECORDS_MAX),

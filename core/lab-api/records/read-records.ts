@@ -18,6 +18,7 @@ import { splitTable } from './split-table.ts';
 /** The user's choices. Without a `form`, the file's name and the text decide. */
 export type ReadOptions = Partial<ListReading> & { readonly fileName?: string };
 
+/** The records of a text. */
 export interface ReadResult {
   readonly records: readonly ListRecord[];
   /** How the text was read. It has only the choices that apply to its form. */

@@ -2,7 +2,9 @@
 import * as v from 'valibot';
 import { partitionNumber, topic } from '../common-schemas.ts';
 
+/** The most records in a list. */
 export const LIST_RECORDS_MAX = 10_000;
+/** `LIST_BYTES_MAX` in MiB, for messages. */
 export const LIST_MIB_MAX = 8;
 /** Applies to the text of a list, and to the keys, values and headers that are read from it. */
 export const LIST_BYTES_MAX = LIST_MIB_MAX * 2 ** 20;

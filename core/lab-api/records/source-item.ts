@@ -9,6 +9,7 @@ export interface SourceItem<Content> {
   readonly content: Content;
 }
 
+/** Creates the error for a line of the text, counted from 1. */
 export function createLineError(line: number, reason: Message): MessageError {
   return new MessageError(recordMessage('records.atLine', { line, reason }));
 }

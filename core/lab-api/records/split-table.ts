@@ -3,6 +3,7 @@ import Papa from 'papaparse';
 import { recordMessage } from './record-messages.ts';
 import { createLineCounter, createLineError, requireCount, type SourceItem } from './source-item.ts';
 
+/** The names in the header of a table, and its other rows. */
 export interface Table {
   readonly columns: readonly string[];
   /** Each row has one cell for each column. */

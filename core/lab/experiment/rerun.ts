@@ -19,6 +19,7 @@ export interface RerunPlan {
   readonly firstStop: number;
 }
 
+/** The progress and the controls of an experiment that is being played. */
 export interface Rerun {
   readonly plan: RerunPlan;
   /** True once the user has closed it. A finished run keeps its result. */
