@@ -44,13 +44,13 @@ import {
   renderSearch,
 } from '#core/inspect/render-text.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
-import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
 import { CommandError, EXIT_FAILED, EXIT_OK, resolvePath, UsageError } from './command.ts';
 import { formatSummaryJson } from './format-summary-json.ts';
 import { ReadProgress } from './progress-line.ts';
 import { StandardOutput } from './standard-output.ts';
+import { stringifyInPieces } from './stringify-in-pieces.ts';
 import { withLogDirectory } from './with-log-directory.ts';
 
 const { disk: hostDisk, clock } = createNodePlatform();
@@ -58,7 +58,6 @@ const { disk: hostDisk, clock } = createNodePlatform();
 /** The time between yields to the event loop. It can be long, because only the progress line needs updating. */
 const TIME_SLICE_MS = 50;
 const SEARCH_MATCHES_MAX = 10_000;
-const ITEMS_PER_PIECE = 100;
 
 /** Options of `fencepost inspect`. */
 export interface InspectOptions {
@@ -206,23 +205,6 @@ async function printPartitions(target: string, context: PrintContext): Promise<b
   else
     for (const corruptFile of corruptFiles) output.print(`\n${renderAuxiliaryFileCorruption(corruptFile)}\n`);
   return isCorrupt || corruptFiles.length > 0;
-}
-
-/** Yields the JSON of a report in pieces, because the whole can exceed the length of a string. */
-function* stringifyInPieces(report: PartitionReport): Generator<string, void> {
-  for (const [index, [name, value]] of Object.entries(report).entries()) {
-    yield `${index === 0 ? '{' : ','}"${name}":`;
-    if (!Array.isArray(value)) {
-      yield JSON.stringify(value);
-      continue;
-    }
-    yield '[';
-    for (let first = 0; first < value.length; first += ITEMS_PER_PIECE)
-      yield (first === 0 ? '' : ',') +
-        JSON.stringify(value.slice(first, first + ITEMS_PER_PIECE)).slice(1, -1);
-    yield ']';
-  }
-  yield '}';
 }
 
 /** Prints the offset summary. Memory use is bounded regardless of log size. */
