@@ -59,11 +59,14 @@ export class LabFixture {
     relaunch: () => this.quit().then(() => this.launch()),
   });
   readonly #arguments: readonly string[];
+  readonly #packageRoot: string;
   #process: ChildProcess | undefined;
   #client: Promise<LabClient> | undefined;
 
-  constructor(args: readonly string[]) {
+  /** @param packageRoot The checkout or the installed package whose lab is started. */
+  constructor(args: readonly string[], packageRoot = ROOT) {
     this.#arguments = args;
+    this.#packageRoot = packageRoot;
   }
 
   get process(): ChildProcess {
@@ -75,7 +78,7 @@ export class LabFixture {
     this.#client = undefined;
     this.#process = spawn(
       process.execPath,
-      [path.join(ROOT, 'dist/cli.cjs'), 'lab', ...options, ...this.#arguments],
+      [path.join(this.#packageRoot, 'dist/cli.cjs'), 'lab', ...options, ...this.#arguments],
       {
         stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       },
