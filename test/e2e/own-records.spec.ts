@@ -98,3 +98,33 @@ test('a paste replaces the selected part of a list that has Windows line ends', 
   await paste(text, `\r\n${ORDERS[0]}`.repeat(1000));
   await expect(count).toHaveText('1,005 records');
 });
+
+test('a list with a mistake is still in the editor after it was closed', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const { editor, nextRecord } = await ui.addProducer();
+  await nextRecord.click();
+  await editor.getByRole('radio', { name: 'List' }).click();
+  const text = editor.getByLabel('Text of the list');
+  const list = ORDERS.slice(0, 3).join('\n');
+  await text.fill(list);
+  await expect(editor.getByRole('status')).toHaveText('3 records');
+  const unfinished = `${list}\n{"orderId":"ORD-2000","customer":`;
+  await text.fill(unfinished);
+  await expect(editor.getByRole('alert')).toContainText('unchanged');
+  await text.press('Escape');
+  await expect(editor).toBeHidden();
+
+  await nextRecord.click();
+  await expect(text).toHaveValue(unfinished);
+  await expect(editor.getByRole('alert')).toContainText('unchanged');
+  // Emptying the field gives up the edit.
+  await text.fill('');
+  await text.press('Escape');
+  await nextRecord.click();
+  await expect(text).toHaveValue(list);
+});

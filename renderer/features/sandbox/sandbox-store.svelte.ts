@@ -13,7 +13,7 @@ import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { GUARANTEES } from './producer/producer-form.ts';
-import { RecordsEditor, type RecordsMode } from './records/records-editor.svelte.ts';
+import { type ListDraft, RecordsEditor, type RecordsMode } from './records/records-editor.svelte.ts';
 import { SteppingStore } from './stepping/stepping-store.svelte.ts';
 
 /** The tabs of the main panel. */
@@ -46,6 +46,8 @@ export class SandboxStore {
   #isPinned = $state(false);
   /** The clients that had a card when the user chose one. */
   #idsWhenPinned: readonly string[] = [];
+  /** For each producer, the list that its last editor could not store. */
+  readonly #drafts = new Map<string, ListDraft | undefined>();
   /** The external clients that a live headline has named, each with the kinds of its moments. */
   readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
   /** Resolves when the editor that was closed last has stored its edits. */
@@ -224,13 +226,17 @@ export class SandboxStore {
     this.pinClient(process);
     this.recordsEditor = new RecordsEditor(this.#labWindow, process);
     if (mode) this.recordsEditor.mode = mode;
+    const draft = this.#drafts.get(processId);
+    if (draft) this.recordsEditor.resume(draft);
   }
 
-  /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported. */
+  /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported, and a list is kept for correction. */
   closeRecords(editor = this.recordsEditor): void {
     if (editor === null || editor !== this.recordsEditor) return;
     this.recordsEditor = null;
-    this.#closing = this.#labWindow.attempt(() => editor.save());
+    this.#closing = this.#labWindow
+      .attempt(() => editor.save())
+      .then(() => this.#drafts.set(editor.processId, editor.draft));
   }
 
   /** Resolves when the lab has what the user has typed for a producer. @throws {LabError} If that is invalid. */

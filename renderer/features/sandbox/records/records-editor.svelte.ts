@@ -22,6 +22,8 @@ export const EDITABLE_LENGTH_MAX = 65_536;
 
 /** The kind of records that a producer sends. */
 export type RecordsMode = 'pattern' | 'list';
+/** The text of a list, and how it is to be read. */
+export type ListDraft = Pick<RecordsEditor, 'text' | 'fileName' | 'choices'>;
 type OwnRecords = InputOf<'producers.setRecords'>['records'];
 
 /** The fields of the open editor of a producer's records. Every valid edit is stored in the lab, which owns the records. */
@@ -63,6 +65,18 @@ export class RecordsEditor {
     this.count = $state(String(settings.recordsPerTransaction));
     this.topic = $state(settings.template?.topic);
     this.#queue = settings.list ? this.#load(settings.list) : Promise.resolve();
+  }
+
+  /** The list that the lab does not have yet, or has rejected. */
+  get draft(): ListDraft | undefined {
+    const { mode, text, fileName, choices } = this;
+    return mode === 'list' && this.#unsaved.has('records') ? { text, fileName, choices } : undefined;
+  }
+
+  /** Continues with the `draft` of an earlier editor. */
+  resume({ fileName, ...draft }: ListDraft): void {
+    this.fileName = fileName;
+    this.choose({ mode: 'list', ...draft });
   }
 
   /** Applies typing. While the producer sends by itself, half a word must not be sent, so the edit waits for `commit`. */
