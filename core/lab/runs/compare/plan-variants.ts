@@ -8,11 +8,11 @@ import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { type ComparePlan, type CompareView, DEFAULT_VALUE } from '#core/lab-api/compare/compare-contract.ts';
 import { compareMessage } from '#core/lab-api/compare/compare-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { RESERVED_KEYS } from '#core/lab-api/reserved-keys.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Cluster } from '../../sources/cluster.ts';
 import type { BenchmarkVariantPlan } from '../benchmarks/summary-stats.ts';
 
-const RESERVED_KEYS = ['bootstrap.servers', 'client.id', 'transactional.id', 'transaction.timeout.ms'];
 /** The settings that a result states even if they have their defaults. */
 const STATED_KEYS = ['compression.type', 'batch.size', 'linger.ms', 'acks'] as const;
 

@@ -5,13 +5,13 @@
   import { IMPLEMENTED_PRODUCER_KEYS } from '#core/config/client/implemented-keys.ts';
   import { OFFERED_SETTINGS } from '#core/lab-api/compare/compare-contract.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import { RESERVED_KEYS } from '#core/lab-api/reserved-keys.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import Select from '../../../ui/controls/Select.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
   import Progress from '../../../ui/Progress.svelte';
-  import { RESERVED_KEYS } from '../producer/producer-form.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import { useCompare } from './compare-store.svelte.ts';
 

@@ -1,4 +1,5 @@
 import { TOPIC_NAME } from '#core/base/topic-partition.ts';
+import { RESERVED_KEYS } from '#core/lab-api/reserved-keys.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { type Guarantee, getAcks } from '../../../drawings/system/guarantee.ts';
 import type { MessageKey } from '../../../i18n/en.ts';
@@ -22,13 +23,6 @@ const CONTROLLED_KEYS = [
   'linger.ms',
   'request.timeout.ms',
 ] as const;
-/** The properties that the lab sets itself. */
-export const RESERVED_KEYS: readonly string[] = [
-  'bootstrap.servers',
-  'client.id',
-  'transactional.id',
-  'transaction.timeout.ms',
-];
 const TRANSACTION_TIMEOUT_MAX_MS = 900_000;
 const NAME_LENGTH_MAX = 200;
 const TRANSACTIONAL_ID_LENGTH_MAX = 32_767;
