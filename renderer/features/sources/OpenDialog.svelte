@@ -10,20 +10,22 @@
   import Button from '../../ui/controls/Button.svelte';
   import TextField from '../../ui/controls/TextField.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
+  import { takePickedFiles } from '../../ui/picked-files.ts';
 
   const labWindow = useLabWindow();
   const { opener } = labWindow;
   const EXAMPLE = '/var/lib/kafka/orders-0';
   const text = useText();
   const problem = $derived(opener.failure ? formatFailureLine(opener.failure, text) : undefined);
-
-  function onFilesPicked({ currentTarget }: { currentTarget: HTMLInputElement }): void {
-    void opener.openDroppedFiles([...(currentTarget.files ?? [])]);
-    currentTarget.value = '';
-  }
 </script>
 
-<input bind:this={opener.picker} type="file" accept=".fence" hidden onchange={onFilesPicked}>
+<input
+  bind:this={opener.picker}
+  type="file"
+  accept=".fence"
+  hidden
+  onchange={(event) => void opener.openDroppedFiles(takePickedFiles(event))}
+>
 <Dialog
   bind:isOpen={opener.isDialogOpen}
   title={text.t('open.title')}

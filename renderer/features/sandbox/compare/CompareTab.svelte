@@ -7,6 +7,7 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
+  import { takePickedFiles } from '../../../ui/picked-files.ts';
   import CompareForm from './CompareForm.svelte';
   import CompareResult from './CompareResult.svelte';
   import { useCompare } from './compare-store.svelte.ts';
@@ -19,10 +20,8 @@
   const needsList = $derived(!compare.producer?.settings.list && !job.isRunning && !cursor.isPast);
   let picker: HTMLInputElement;
 
-  function openPickedFile(): void {
-    const file = picker.files?.[0];
-    // Otherwise the same file could not be chosen again after it was corrected.
-    picker.value = '';
+  function openPickedFile(event: { currentTarget: HTMLInputElement }): void {
+    const [file] = takePickedFiles(event);
     if (file) void compare.editList(file);
   }
 

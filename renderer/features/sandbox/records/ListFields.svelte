@@ -8,6 +8,7 @@
   import Select from '../../../ui/controls/Select.svelte';
   import TextArea from '../../../ui/controls/TextArea.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
+  import { takePickedFiles } from '../../../ui/picked-files.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ListPreview from './ListPreview.svelte';
   import { EDITABLE_LENGTH_MAX, type RecordsEditor } from './records-editor.svelte.ts';
@@ -43,10 +44,8 @@
     else editor.choose({ text: before + pasted + after });
   }
 
-  function openPickedFile(): void {
-    const file = picker.files?.[0];
-    // Otherwise the same file could not be chosen again after it was corrected.
-    picker.value = '';
+  function openPickedFile(event: { currentTarget: HTMLInputElement }): void {
+    const [file] = takePickedFiles(event);
     if (file) void editor.openFile(file);
   }
 </script>
