@@ -28,8 +28,9 @@
   {#each outcomes as { checks, ...outcome }}
     {const run = $derived({ outcome, checks, variant, text: messages, language: text.language })}
     {const claim = $derived(courseText?.claims[outcome.claim])}
+    {const statement = $derived(messages?.statement ?? claim?.statement)}
     <p class="prose">
-      <span class="mono">{outcome.claim}</span> “{messages?.statement ?? claim?.statement ?? ''}”
+      <span class="mono">{outcome.claim}</span> {statement && `“${statement}”`}
     </p>
     <ClaimJudgement judgement={judgeClaim(run)} status={claim?.status} />
     <ClaimResult {run} />
