@@ -1,8 +1,8 @@
 <script lang="ts">
+  /** A stack of partition lanes. */
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { keyBy } from '../../ui/key-by.ts';
-  /** A stack of partition lanes. */
   import { Neighbours, provideNeighbours } from '../labels/neighbours.ts';
   import type { RecordTarget } from '../record-target.ts';
   import { isCardSize, type LaneSize } from './lane-geometry.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
+  /** Draws a short lane on several lines, for a phone. It breaks after a marker where it can, so that transactions stay whole. */
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
-  /** Draws a short lane on several lines, for a phone. It breaks after a marker where it can, so that transactions stay whole. */
   import { useNeighbours } from '../labels/neighbours.ts';
   import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';

@@ -1,4 +1,5 @@
 <script lang="ts">
+  /** A topic in one line or, when it is open, with its partitions. Of many partitions, four are drawn and each has a tile. */
   import type { Snippet } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
@@ -7,7 +8,6 @@
   import { keyBy } from '../../ui/key-by.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import Glyph from '../glyphs/Glyph.svelte';
-  /** A topic in one line or, when it is open, with its partitions. Of many partitions, four are drawn and each has a tile. */
   import Label from '../labels/Label.svelte';
   import type { Labels } from '../labels/labels.ts';
   import CauseNote from './CauseNote.svelte';
