@@ -48,6 +48,8 @@ function resolveArgument(message: string, params: MessageParams, argument: strin
  * @throws {SyntaxError} If the message is malformed.
  */
 export function formatMessage(message: string, params: MessageParams = {}): string {
+  // Most messages are plain labels, and a new screen shows hundreds.
+  if (!message.includes('{')) return message;
   const values = new Proxy(
     {},
     { has: () => true, get: (_, name) => resolveArgument(message, params, String(name)) },
