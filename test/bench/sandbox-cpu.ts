@@ -16,8 +16,9 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { expect, type Page } from '@playwright/test';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { findInstalledElectron } from '../../build/lib/electron.mjs';
-import { LabPage } from '../e2e/pages/lab-page.ts';
+import { LabPage, ProcessCard } from '../e2e/pages/lab-page.ts';
 import { connectToLab, PackagedApp } from '../package/packaged-app.ts';
 import { sendRecords } from '../support/lab/send-records.ts';
 import { listProcessTree, readProcessStat, readProcFile } from './support/process-tree.ts';
@@ -122,15 +123,10 @@ async function timeInput(page: Page, condition: string, input: () => Promise<voi
 }
 
 /** Clicks Kill, and returns the time in ms until Restart is shown. */
-async function timeKill(page: Page): Promise<number> {
+async function timeKill(page: Page, card: ProcessCard): Promise<number> {
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toHaveCount(0, WAIT);
-  // Other cards can also have a Kill button.
-  const kill = page
-    .getByRole('region', { name: /^Producer [A-Z]+,/ })
-    .and(page.locator('.selected'))
-    .getByRole('button', { name: 'Kill', exact: true });
   const hasRestart = `[...document.querySelectorAll('button')].some((button) => (button.ariaLabel ?? button.textContent.trim()) === 'Restart')`;
-  return timeInput(page, hasRestart, () => kill.click());
+  return timeInput(page, hasRestart, () => card.button('Kill').click());
 }
 
 async function measureKill(page: Page, callLab: CallLab, process: string, kafkaLibs: string): Promise<void> {
@@ -142,6 +138,9 @@ async function measureKill(page: Page, callLab: CallLab, process: string, kafkaL
   await once(load, 'spawn');
   try {
     await expect.poll(() => countOffsets(callLab, LOAD_TOPIC), WAIT).toBeGreaterThan(100_000);
+    // The load's card has taken the selection.
+    const card = new ProcessCard(page, toProcessLabel(process));
+    await new LabPage(page).selectClient(card.id);
     const recordsBefore = await countOffsets(callLab, LOAD_TOPIC);
     const startMs = performance.now();
     const timesMs: number[] = [];
@@ -149,7 +148,7 @@ async function measureKill(page: Page, callLab: CallLab, process: string, kafkaL
       if (i > 0) await callLab('producers.restart', { process });
       await waitUntilRunning(callLab);
       await sleep(CLICK_INTERVAL_MS);
-      timesMs.push(await timeKill(page));
+      timesMs.push(await timeKill(page, card));
     }
     expect(load.exitCode, 'The load must outlast the measurement').toBeNull();
     const records = (await countOffsets(callLab, LOAD_TOPIC)) - recordsBefore;
