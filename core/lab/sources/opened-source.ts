@@ -71,7 +71,10 @@ export async function createOpenedSource(
     async readExperiment(task) {
       const loaded = (await opened.archive?.readExperiment(task)) ?? { missing: 'empty' };
       if ('missing' in loaded) return loaded;
-      return { experiment: loaded.experiment, readList: async ({ id }) => loaded.lists.get(id) ?? [] };
+      return {
+        experiment: loaded.experiment,
+        readList: async ({ id }) => loaded.lists.get(id)?.filter((record) => record !== null) ?? [],
+      };
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) =>

@@ -13,7 +13,9 @@ import {
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
 import { type ListSetting, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
 import { countRecordBytes, LIST_BYTES_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
+import { countNeededRecords } from '../scope/trace-clients.ts';
 import { ARCHIVE_FILES } from './entries.ts';
+import type { ExportedList } from './list-file.ts';
 import { countJsonValues, tryParseJson } from './text-entry.ts';
 
 const FORMAT = new StoredFormat();
@@ -23,7 +25,7 @@ const LISTS_BYTES_MAX = 4 * LIST_BYTES_MAX;
 
 /** An experiment with its lists by ID, or why there is none. */
 export type LoadedExperiment =
-  | { readonly experiment: Experiment; readonly lists: ReadonlyMap<string, readonly ListRecord[]> }
+  | { readonly experiment: Experiment; readonly lists: ReadonlyMap<string, ExportedList['records']> }
   | { readonly missing: MissingReason };
 
 /** Returns the contents of the entry. */
@@ -56,22 +58,25 @@ export function parseExperiment(bytes: Buffer): ExperimentView {
   }
 }
 
-/** Adds the lists that an experiment's steps use. Each must be whole, and name only the topics that its step declares. */
+/** Adds the lists that an experiment's steps use. Each must have the records that they can send, and name only the topics that its step declares. */
 export async function loadLists(
   view: ExperimentView,
   readList: (list: ListSetting) => Promise<readonly (ListRecord | null)[]>,
 ): Promise<LoadedExperiment> {
   if ('missing' in view) return view;
-  const lists = new Map<string, readonly ListRecord[]>();
+  const stored = new Map<string, ExportedList['records']>();
+  const needed = countNeededRecords(view.experiment.steps);
   let bytes = 0;
   for (const list of view.experiment.steps.flatMap((step) => findStepList(step) ?? [])) {
-    const known = lists.get(list.id);
-    const records = known ?? (await readList(list)).filter((record) => record !== null);
+    const known = stored.get(list.id);
+    const lines = known ?? (await readList(list));
+    const records = lines.filter((record) => record !== null);
+    const hasNeeded = lines.length === list.count && !lines.slice(0, needed.get(list.id)).includes(null);
     const isDeclared = listRecordTopics(records).every((topic) => list.topics.includes(topic));
-    if (records.length !== list.count || !isDeclared) return { missing: 'invalid' };
+    if (!hasNeeded || !isDeclared) return { missing: 'invalid' };
     for (const record of known ? [] : records) bytes += countRecordBytes(record);
     if (bytes > LISTS_BYTES_MAX) return { missing: 'tooLarge' };
-    lists.set(list.id, records);
+    stored.set(list.id, lines);
   }
-  return { ...view, lists };
+  return { ...view, lists: stored };
 }

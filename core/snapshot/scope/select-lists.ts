@@ -6,13 +6,14 @@ import { LIST_ID, type ListSetting } from '#core/lab-api/records/list-setting.ts
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { RecordTopic } from '#core/lab-api/views/lab-views.ts';
 import type { ExportedList } from '../archive/list-file.ts';
-import { loadLists } from '../archive/stored-experiment.ts';
+import { type LoadedExperiment, loadLists } from '../archive/stored-experiment.ts';
 import { isInTimeRange } from '../archive/timeline.ts';
 import type { SnapshotHistory } from '../archive/write-archive.ts';
 import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts';
 import { isDeletedSince } from './deleted-records.ts';
 import type { NameScope } from './names.ts';
 import { selectExperiment } from './select-experiment.ts';
+import { countNeededRecords } from './trace-clients.ts';
 
 /** Returns the records of a list, with null for each one that an earlier export left out, or none if the source no longer has it. */
 export type ReadList = (list: ListSetting) => Promise<readonly (ListRecord | null)[]>;
@@ -44,24 +45,23 @@ export async function selectSandbox(
   scope: NameScope | null | undefined,
 ) {
   const experiment = await loadLists(selectExperiment(view, selected, history, scope), readList);
-  const whole = 'lists' in experiment ? experiment.lists : new Map<string, never>();
-  return { experiment, lists: selectLists({ readList, whole, omittedLogs }, selected, history, scope) };
+  return { experiment, lists: selectLists({ readList, experiment, omittedLogs }, selected, history, scope) };
 }
 
 interface ListSource {
   readonly readList: ReadList;
-  /** The experiment's lists by ID. */
-  readonly whole: ReadonlyMap<string, readonly ListRecord[]>;
+  readonly experiment: LoadedExperiment;
   readonly omittedLogs: readonly string[];
 }
 
 /**
- * Yields the experiment's lists, which are whole, and then the others that the exported producers have. A record of those is kept only if
- * every topic that it can have gone to is exported with its log, and has lost nothing to DeleteRecords since. Nothing records where
- * each one was stored.
+ * Yields the experiment's lists, and then the others that the exported producers have. A record of those is kept only if every topic that
+ * it can have gone to is exported with its log, and has lost nothing to DeleteRecords since. Nothing records where each one was stored.
+ *
+ * A list that no producer has any more keeps only what the steps can send, because the user may have edited it to remove a later record.
  */
 async function* selectLists(
-  { readList, whole, omittedLogs }: ListSource,
+  { readList, experiment, omittedLogs }: ListSource,
   { selection, choice }: ResolvedSelection,
   history: SnapshotHistory | null,
   scope: NameScope | null | undefined,
@@ -79,17 +79,25 @@ async function* selectLists(
   const isInScope = ({ configured: { data } }: Holder) =>
     !scope || (scope.allows(['process', data.process]) && scope.allows(['topic', data.topic]));
   const { present, all } = listHolders(history, selection);
+  const isPresent = (id: string) => present.some(({ list }) => list.id === id);
   const toExported = (id: string, records: ExportedList['records']) => {
-    const holders = present.some(({ list }) => list.id === id) ? present : all;
+    const holders = isPresent(id) ? present : all;
     const sentCount = Math.max(
       0,
       ...holders.flatMap(({ list, position }) => (list.id === id ? position : [])),
     );
     return { id, records, unsentCount: records.slice(sentCount).filter(Boolean).length };
   };
-  for (const [id, records] of whole) yield toExported(id, records);
+  const needed = countNeededRecords('missing' in experiment ? [] : experiment.experiment.steps);
+  for (const [id, records] of 'missing' in experiment ? [] : experiment.lists) {
+    const end = isPresent(id) ? records.length : (needed.get(id) ?? 0);
+    yield toExported(
+      id,
+      records.map((record, index) => (index < end ? record : null)),
+    );
+  }
   for (const [id, holders] of groupBy(present, ({ list }) => list.id)) {
-    if (whole.has(id)) continue;
+    if (needed.has(id)) continue;
     const { list } = holders.find(isInScope) ?? {};
     // The key is the topic that a record names, if any.
     const isAllowed = new Map<string | undefined, boolean>();

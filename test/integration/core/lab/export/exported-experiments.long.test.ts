@@ -73,7 +73,7 @@ test('keeps the steps and every list that they sent from, also in an export of t
   }
   expect(await driver.call('snapshots.plan', EVERYTHING)).toMatchObject({
     experiment: 'whole',
-    unsentRecordCount: 6,
+    unsentRecordCount: 3,
   });
   const path = await driver.export();
   const text = await readText(path);
@@ -84,8 +84,25 @@ test('keeps the steps and every list that they sent from, also in an export of t
   const opened = await driver.open(path);
   expect(await read(driver, await driver.export(opened))).toEqual({ experiment });
   expect(await driver.call('snapshots.plan', { ...EVERYTHING, ...opened })).toMatchObject({
-    unsentRecordCount: 6,
+    unsentRecordCount: 3,
   });
+});
+
+test('leaves out an unsent record that was deleted from its list', async () => {
+  const { driver, lab, add, commit } = await start();
+  const process = await add('orders', { recordsPerTransaction: 2 });
+  const orders = toOrders('ORD', 9);
+  await setList(driver.call, process, [...orders, ...toOrders('PRIVATE', 1)]);
+  await commit(process);
+  await lab.press('producers.send', { process });
+  await setList(driver.call, process, orders, { position: 4 });
+  await lab.press('producers.commit', { process });
+  await commit(process);
+  expect(await driver.call('snapshots.plan', EVERYTHING)).toMatchObject({ unsentRecordCount: 3 });
+  const path = await driver.export();
+  for (const each of [path, await driver.export(await driver.open(path))])
+    expect(await readText(each)).not.toContain('PRIVATE');
+  await expectToRepeat(driver, path);
 });
 
 test('records why a file has no experiment', async () => {
