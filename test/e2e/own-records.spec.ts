@@ -106,7 +106,8 @@ test('a list with a mistake is still in the editor after it was closed', { tag: 
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();
-  const { editor, nextRecord } = await ui.addProducer();
+  const a = await ui.addProducer();
+  const { editor, nextRecord } = a;
   await nextRecord.click();
   await editor.getByRole('radio', { name: 'List' }).click();
   const text = editor.getByLabel('Text of the list');
@@ -127,4 +128,17 @@ test('a list with a mistake is still in the editor after it was closed', { tag: 
   await text.press('Escape');
   await nextRecord.click();
   await expect(text).toHaveValue(list);
+
+  // An edit that was left behind does not replace the list that another instance has got since.
+  await text.fill(unfinished);
+  await a.press('Second instance');
+  const b = new ProcessCard(page, 'B');
+  await b.expectState('running');
+  await ui.selectClient('B');
+  await b.nextRecord.click();
+  await b.editor.getByLabel('Text of the list').fill(ORDERS.join('\n'));
+  await expect(b.editor.getByRole('status')).toHaveText('20 records');
+  await ui.selectClient('A');
+  await nextRecord.click();
+  await expect(text).toHaveValue(ORDERS.join('\n'));
 });

@@ -46,8 +46,8 @@ export class SandboxStore {
   #isPinned = $state(false);
   /** The clients that had a card when the user chose one. */
   #idsWhenPinned: readonly string[] = [];
-  /** For each producer, the list that its last editor could not store. */
-  readonly #drafts = new Map<string, ListDraft | undefined>();
+  /** For each producer, the list that its last editor could not store, and the records that it was to replace. */
+  readonly #drafts = new Map<string, { readonly draft: ListDraft | undefined; readonly base: string }>();
   /** The external clients that a live headline has named, each with the kinds of its moments. */
   readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
   /** Resolves when the editor that was closed last has stored its edits. */
@@ -226,17 +226,27 @@ export class SandboxStore {
     this.pinClient(process);
     this.recordsEditor = new RecordsEditor(this.#labWindow, process);
     if (mode) this.recordsEditor.mode = mode;
-    const draft = this.#drafts.get(processId);
-    if (draft) this.recordsEditor.resume(draft);
+    const { draft, base } = this.#drafts.get(processId) ?? {};
+    // The draft would replace what the user has since given to another instance.
+    if (draft && base === this.#identifyRecords(processId)) this.recordsEditor.resume(draft);
   }
 
   /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported, and a list is kept for correction. */
   closeRecords(editor = this.recordsEditor): void {
     if (editor === null || editor !== this.recordsEditor) return;
     this.recordsEditor = null;
+    const { processId } = editor;
     this.#closing = this.#labWindow
       .attempt(() => editor.save())
-      .then(() => this.#drafts.set(editor.processId, editor.draft));
+      .then(() =>
+        this.#drafts.set(processId, { draft: editor.draft, base: this.#identifyRecords(processId) }),
+      );
+  }
+
+  /** Returns a text that changes with a producer's pattern or list. */
+  #identifyRecords(processId: string): string {
+    const { list, template } = this.#labWindow.labStore.findProcess(processId)?.settings ?? {};
+    return JSON.stringify([list?.id, template]);
   }
 
   /** Resolves when the lab has what the user has typed for a producer. @throws {LabError} If that is invalid. */
