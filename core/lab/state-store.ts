@@ -46,6 +46,11 @@ export class StateStore {
     return this.#corruption;
   }
 
+  /** False if the last attempt to load the file failed for a reason other than corruption. */
+  get isLoaded(): boolean {
+    return this.#loadError === undefined;
+  }
+
   get #path(): string {
     return `${this.#stem}.json`;
   }

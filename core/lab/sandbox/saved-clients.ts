@@ -50,17 +50,14 @@ export function restoreClients(
   directory: string,
 ): { readonly isComplete: boolean; readonly stop: Cancel } {
   const state = new StateStore(platform.disk, directory, FILE_NAME);
-  const listed = state.read(STATE_KEY, CLIENTS);
-  const stored = (listed ?? []).map((client) => ({
+  const stored = (state.read(STATE_KEY, CLIENTS) ?? []).map((client) => ({
     ...client,
     settings: parseClientSettings(client.settings),
   }));
   processes.lists.directory = directory;
   for (const { settings, ...client } of stored) if (settings) processes.addStopped({ ...client, settings });
-  const isComplete = state.corruption === null && stored.every(({ settings }) => settings);
-  // A transient read error is no corruption, and also returns no clients.
-  if (!isComplete || listed === undefined)
-    processes.lists.spareUnused(stored.map(({ settings }) => settings?.list?.id));
+  const isComplete = state.isLoaded && state.corruption === null && stored.every(({ settings }) => settings);
+  if (!isComplete) processes.lists.spareUnused(stored.map(({ settings }) => settings?.list?.id));
   // The last visit's experiment held the lists that were replaced. Its saved run has them now.
   processes.pruneLists();
   const { recordNumbers } = processes;

@@ -58,7 +58,8 @@ export const sourcesEn = {
   'savedRun.notice.removed': 'The saved run “{title}” ({time}, {size}) was deleted to make room.',
   'savedRun.notice.logsOmitted':
     'The last run was saved without the logs of some topics ({topics}), because those logs were too large. The run’s steps are saved, and no topic of your lab was deleted.',
-  'savedRun.notice.clients': 'The saved settings of some clients are corrupt. Add those clients again.',
+  'savedRun.notice.clients':
+    'The saved settings of some clients could not be read. Add those clients again unless they return at the next launch.',
   'source.disconnect': 'Disconnect from {name}',
   'source.readOnly': 'read-only',
   'source.writable': 'writable',

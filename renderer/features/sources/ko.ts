@@ -60,7 +60,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'savedRun.notice.logsOmitted':
     '마지막 실행에서 다음 토픽의 로그는 너무 커서 저장하지 못했습니다: {topics}. 단계는 저장했고, 내 실습 환경의 토픽은 삭제하지 않았습니다.',
   'savedRun.notice.clients':
-    '일부 클라이언트의 저장된 설정이 손상되었습니다. 해당 클라이언트를 다시 추가하세요.',
+    '일부 클라이언트의 저장된 설정을 읽지 못했습니다. 다음에 실행할 때도 돌아오지 않으면 다시 추가하세요.',
   'source.disconnect': '{name} 연결 끊기',
   'source.readOnly': '읽기 전용',
   'source.writable': '쓰기 가능',

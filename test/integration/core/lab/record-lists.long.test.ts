@@ -379,6 +379,7 @@ test('keeps a list through a launch that could not read its producer', async () 
   onTestFinished(() => failing.mockRestore());
   await driver.relaunch();
   expect(await listNext(call)).toEqual([]);
+  expect((await call('snapshots.listSavedRuns', null)).notices).toContainEqual({ kind: 'clients' });
   await press('producers.start', DEFAULT_SETTINGS);
   await setList(call, 'A', MIXED.slice(4));
   await sim.settle(sim.lab.stop());
