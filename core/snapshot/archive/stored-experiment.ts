@@ -25,7 +25,12 @@ const LISTS_BYTES_MAX = 4 * LIST_BYTES_MAX;
 
 /** An experiment with its lists by ID, or why there is none. */
 export type LoadedExperiment =
-  | { readonly experiment: Experiment; readonly lists: ReadonlyMap<string, ExportedList['records']> }
+  | {
+      readonly experiment: Experiment;
+      readonly lists: ReadonlyMap<string, ExportedList['records']>;
+      /** The result of `countNeededRecords`. */
+      readonly neededCounts: ReadonlyMap<string, number>;
+    }
   | { readonly missing: MissingReason };
 
 /** Returns the contents of the entry. */
@@ -64,19 +69,20 @@ export async function loadLists(
   readList: (list: ListSetting) => Promise<readonly (ListRecord | null)[]>,
 ): Promise<LoadedExperiment> {
   if ('missing' in view) return view;
-  const stored = new Map<string, ExportedList['records']>();
-  const needed = countNeededRecords(view.experiment.steps);
+  const lists = new Map<string, ExportedList['records']>();
+  const neededCounts = countNeededRecords(view.experiment.steps);
   let bytes = 0;
   for (const list of view.experiment.steps.flatMap((step) => findStepList(step) ?? [])) {
-    const known = stored.get(list.id);
+    const known = lists.get(list.id);
     const lines = known ?? (await readList(list));
     const records = lines.filter((record) => record !== null);
-    const hasNeeded = lines.length === list.count && !lines.slice(0, needed.get(list.id)).includes(null);
+    const hasNeeded =
+      lines.length === list.count && !lines.slice(0, neededCounts.get(list.id)).includes(null);
     const isDeclared = listRecordTopics(records).every((topic) => list.topics.includes(topic));
     if (!hasNeeded || !isDeclared) return { missing: 'invalid' };
     for (const record of known ? [] : records) bytes += countRecordBytes(record);
     if (bytes > LISTS_BYTES_MAX) return { missing: 'tooLarge' };
-    stored.set(list.id, lines);
+    lists.set(list.id, lines);
   }
-  return { ...view, lists: stored };
+  return { ...view, lists, neededCounts };
 }

@@ -13,7 +13,6 @@ import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts'
 import { isDeletedSince } from './deleted-records.ts';
 import type { NameScope } from './names.ts';
 import { selectExperiment } from './select-experiment.ts';
-import { countNeededRecords } from './trace-clients.ts';
 
 /** Returns the records of a list, with null for each one that an earlier export left out, or none if the source no longer has it. */
 export type ReadList = (list: ListSetting) => Promise<readonly (ListRecord | null)[]>;
@@ -88,16 +87,16 @@ async function* selectLists(
     );
     return { id, records, unsentCount: records.slice(sentCount).filter(Boolean).length };
   };
-  const needed = countNeededRecords('missing' in experiment ? [] : experiment.experiment.steps);
-  for (const [id, records] of 'missing' in experiment ? [] : experiment.lists) {
-    const end = isPresent(id) ? records.length : (needed.get(id) ?? 0);
+  const loaded = 'missing' in experiment ? undefined : experiment;
+  for (const [id, records] of loaded?.lists ?? []) {
+    const end = isPresent(id) ? records.length : (loaded?.neededCounts.get(id) ?? 0);
     yield toExported(
       id,
       records.map((record, index) => (index < end ? record : null)),
     );
   }
   for (const [id, holders] of groupBy(present, ({ list }) => list.id)) {
-    if (needed.has(id)) continue;
+    if (loaded?.lists.has(id)) continue;
     const { list } = holders.find(isInScope) ?? {};
     // The key is the topic that a record names, if any.
     const isAllowed = new Map<string | undefined, boolean>();
