@@ -78,7 +78,10 @@ test('a pasted list gives the right next order after a second instance, a reload
   await expect(b.nextRecord).toContainText('next x-');
 });
 
-test('a paste replaces the selected part of a list that has Windows line ends', async ({ page, lab }) => {
+test('a paste replaces the selected part of a list that has Windows line ends', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();
