@@ -141,6 +141,8 @@ export const labMessage = defineMessages({
     'Its outcome cannot be compared, because Doctor aborted a transaction in the original run.',
   'lab.rerun.earlierData':
     'Its outcome cannot be compared, because the topics of the original run had earlier data.',
+  'lab.rerun.cutList':
+    'Its outcome cannot be compared, because this run needs records that were removed from a list unsent, and are not in the file.',
   'lab.rerun.overfull': 'The logs of the temporary lab exceeded 1 GiB, so its clients were killed.',
   'lab.rerun.stalled': 'The clients were still waiting long after the step had ended in the original run.',
   'lab.copy.noLogs': 'The snapshot contains no logs.',

@@ -1,5 +1,5 @@
 import { EXPERIMENT_LIMITS, type Experiment, type ExperimentStep } from './experiment.ts';
-import { findStepList, listSendCounts } from './experiment-clients.ts';
+import { findStepList, listClients } from './experiment-clients.ts';
 
 /** Returns true if running an experiment stays within `EXPERIMENT_LIMITS`. What a step removes again still counts. */
 export function isWithinLimits({ steps }: Experiment): boolean {
@@ -10,7 +10,7 @@ export function isWithinLimits({ steps }: Experiment): boolean {
       call === 'sandbox.load' ? input.producers.length : Number(STARTS_CLIENT.test(call)),
     ),
     partitions: countPartitions(steps),
-    records: sum(listSendCounts(steps), (count) => count),
+    records: countRecords(steps),
     lists: new Set(steps.flatMap((step) => findStepList(step)?.id ?? [])).size,
   };
   return Object.entries(EXPERIMENT_LIMITS).every(([name, max]) => totals[name as keyof typeof totals] <= max);
@@ -32,5 +32,27 @@ function countPartitions(steps: readonly ExperimentStep[]): number {
     const counted = call === 'topics.grow' ? (sizes.get(input.topic) ?? 0) : 0;
     if (call === 'topics.grow') sizes.set(input.topic, Math.max(counted, input.partitions));
     return Math.max(0, input.partitions - counted);
+  });
+}
+
+function countRecords(steps: readonly ExperimentStep[]): number {
+  const started = listClients(steps);
+  const clients = new Map<string, { transactionalId: string | null; recordsPerTransaction: number }>();
+  return sum([...steps.entries()], ([index, { call, input }]) => {
+    for (const each of started.filter((client) => client.index === index)) {
+      const first = call === 'producers.startSecondInstance' ? clients.get(input.process) : undefined;
+      clients.set(each.process, { ...(first ?? each.settings) });
+    }
+    if (call === 'producers.configure') clients.set(input.process, { ...input.settings });
+    if (call === 'producers.setRecords' && input.count !== undefined) {
+      const own = clients.get(input.process);
+      if (own) own.recordsPerTransaction = input.count;
+      // The count also applies to the producer's other instances.
+      for (const each of own?.transactionalId ? clients.values() : [])
+        if (each.transactionalId === own?.transactionalId)
+          each.recordsPerTransaction = Math.max(input.count, each.recordsPerTransaction);
+    }
+    const isSend = call === 'producers.send' || call === 'producers.killInTransaction';
+    return isSend ? (clients.get(input.process)?.recordsPerTransaction ?? 0) : 0;
   });
 }

@@ -38,29 +38,6 @@ function listStartedSettings({ call, input }: StepAction, latest: ReadonlyMap<st
   return [first && (input.changes ?? []).reduce(applyChange, first)];
 }
 
-/** Returns the most records that each step sends. Those of an auto-send are not counted. */
-export function listSendCounts(steps: readonly ExperimentStep[]): number[] {
-  const started = listClients(steps);
-  const clients = new Map<string, { transactionalId: string | null; recordsPerTransaction: number }>();
-  return steps.map(({ call, input }, index) => {
-    for (const each of started.filter((client) => client.index === index)) {
-      const first = call === 'producers.startSecondInstance' ? clients.get(input.process) : undefined;
-      clients.set(each.process, { ...(first ?? each.settings) });
-    }
-    if (call === 'producers.configure') clients.set(input.process, { ...input.settings });
-    if (call === 'producers.setRecords' && input.count !== undefined) {
-      const own = clients.get(input.process);
-      if (own) own.recordsPerTransaction = input.count;
-      // The count also applies to the producer's other instances.
-      for (const each of own?.transactionalId ? clients.values() : [])
-        if (each.transactionalId === own?.transactionalId)
-          each.recordsPerTransaction = Math.max(input.count, each.recordsPerTransaction);
-    }
-    const isSend = call === 'producers.send' || call === 'producers.killInTransaction';
-    return isSend ? (clients.get(input.process)?.recordsPerTransaction ?? 0) : 0;
-  });
-}
-
 /** Returns the settings of the producer that a step launches, if any. `actor` has those of the client that the step names. */
 export function findLaunched(
   { call, input }: StepAction,

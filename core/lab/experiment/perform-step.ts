@@ -174,8 +174,9 @@ function restoreClient(
   { settings: stored, listPosition }: StepInput<'clients.restore'>,
 ) {
   const { recorder, processes } = stage.lab;
-  const settings = toSettings(stage, letter, stored);
-  const records = settings.list && stage.lists.get(settings.list.id);
+  const records = stored.list && stage.lists.get(stored.list.id);
+  const list = stored.list && records && { ...stored.list, count: records.length };
+  const settings = toSettings(stage, letter, { ...stored, list });
   return recorder.record({ action: { call: 'clients.restore', input: { settings, listPosition } } }, () =>
     processes.addStopped({ settings, listPosition, ...(records && { records }) }),
   );

@@ -3,7 +3,7 @@ import type { Message } from '#core/base/message.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
-import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
+import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
 import {
   addOutcomes,
@@ -19,6 +19,7 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
+import { lacksRecords } from './cut-lists.ts';
 import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
 import type { Rerun, RerunPlan } from './rerun.ts';
@@ -75,6 +76,8 @@ export class Player implements Rerun {
   #hasOtherTimeouts = false;
   #hasStalled = false;
   #isOverfull = false;
+  /** True once a step has needed records that the file lacks. */
+  #hasLackedRecords = false;
   #addedCount = 0;
   #newTimeout: RerunView['newTimeout'] = null;
   #end: RerunView['end'] = null;
@@ -194,6 +197,7 @@ export class Player implements Rerun {
     if (this.#playing === undefined && this.#isSameAction(step, next.step)) {
       this.#isAside = false;
       this.#latest = NO_OUTCOME;
+      this.#hasLackedRecords ||= this.#lacksRecords(next.step);
       this.#run(() => this.#play(begun));
     } else if (step.origin === 'timer') {
       this.#newTimeout ??= { number: next.number, step };
@@ -279,7 +283,11 @@ export class Player implements Rerun {
     // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
     const isDifference = !isSame && (reason === undefined || this.#isChanged);
     const cause =
-      isDifference && !isTiming && findUnrepeatedCause(this.plan.experiment, number, this.#isChanged);
+      isDifference &&
+      !isTiming &&
+      (this.#hasLackedRecords
+        ? 'cutList'
+        : findUnrepeatedCause(this.plan.experiment, number, this.#isChanged));
     const status = isTiming ? 'timing' : isDifference && !cause ? 'differs' : 'skipped';
     return {
       step: { ...step, outcome: expected },
@@ -308,8 +316,18 @@ export class Player implements Rerun {
     );
   }
 
+  #lacksRecords(step: ExperimentStep): boolean {
+    return lacksRecords(this.#lab, this.plan, step, this.#clients.get(listActors(step)[0] ?? ''));
+  }
+
   /** Begins a step, and returns the reason if it does not apply. A call that waits for a message or a broker continues. */
   async #perform(step: ExperimentStep): Promise<Message | undefined> {
+    if (this.#lacksRecords(step)) {
+      // The records of an auto-send are not compared.
+      if (step.call === 'producers.startAuto') return undefined;
+      this.#hasLackedRecords = true;
+      return labMessage('lab.rerun.cutList');
+    }
     const { result, begun } = this.#asOwn(() => performStep(this.#stage, step));
     const failure = result.then(
       () => undefined,

@@ -92,14 +92,18 @@ export async function giveList(
 ): Promise<void> {
   if (records.length === 0) throw labError('BAD_INPUT', recordMessage('records.none'));
   await prepareTopics(lab, process.settings, records);
-  await lab.processes.lists.add(records, (id) =>
+  const { lists } = lab.processes;
+  await lists.add(records, (id) => {
+    const formerId = process.settings.list?.id;
+    if (formerId) lists.sent.replace({ id: formerId, records: lists.find(formerId) ?? [] }, { id, records });
+    lists.sent.add(id, 0, position);
     assign(lab, process, Math.min(position, records.length), {
       template: undefined,
       list: { id, count: records.length, topics: listRecordTopics(records), ...origin },
       // An edited list still has the records that were sent.
       recordTopics: position > 0 ? markFormerTopics(lab, process, records.slice(0, position)) : undefined,
-    }),
-  );
+    });
+  });
 }
 
 /** Returns the topics of a producer's list, and marks those that got records which an edit gives to another topic. */

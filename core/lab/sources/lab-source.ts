@@ -152,7 +152,7 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
         originMs: lab.startedAtMs,
       }),
     // A damaged list must not keep the run from being saved.
-    readList: (list) => lab.processes.lists.load(list).catch(() => []),
+    readList: (list) => lab.processes.loadExportedList(list).catch(() => []),
     run: scope,
     scanLog: createLogScanner(cluster.logs),
     checks: journal.hasAllSince(scope?.afterSeq ?? 0)

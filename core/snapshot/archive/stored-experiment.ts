@@ -13,7 +13,6 @@ import {
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
 import { type ListSetting, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
 import { countRecordBytes, LIST_BYTES_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
-import { countNeededRecords } from '../scope/trace-clients.ts';
 import { ARCHIVE_FILES } from './entries.ts';
 import type { ExportedList } from './list-file.ts';
 import { countJsonValues, tryParseJson } from './text-entry.ts';
@@ -28,8 +27,6 @@ export type LoadedExperiment =
   | {
       readonly experiment: Experiment;
       readonly lists: ReadonlyMap<string, ExportedList['records']>;
-      /** The result of `countNeededRecords`. */
-      readonly neededCounts: ReadonlyMap<string, number>;
     }
   | { readonly missing: MissingReason };
 
@@ -63,26 +60,24 @@ export function parseExperiment(bytes: Buffer): ExperimentView {
   }
 }
 
-/** Adds the lists that an experiment's steps use. Each must have the records that they can send, and name only the topics that its step declares. */
+/** Adds the lists that an experiment's steps use. Each may lack only its end, and may name only the topics that its step declares. */
 export async function loadLists(
   view: ExperimentView,
   readList: (list: ListSetting) => Promise<readonly (ListRecord | null)[]>,
 ): Promise<LoadedExperiment> {
   if ('missing' in view) return view;
   const lists = new Map<string, ExportedList['records']>();
-  const neededCounts = countNeededRecords(view.experiment.steps);
   let bytes = 0;
   for (const list of view.experiment.steps.flatMap((step) => findStepList(step) ?? [])) {
     const known = lists.get(list.id);
     const lines = known ?? (await readList(list));
     const records = lines.filter((record) => record !== null);
-    const hasNeeded =
-      lines.length === list.count && !lines.slice(0, neededCounts.get(list.id)).includes(null);
+    const hasStart = lines.length === list.count && !lines.slice(0, records.length).includes(null);
     const isDeclared = listRecordTopics(records).every((topic) => list.topics.includes(topic));
-    if (!hasNeeded || !isDeclared) return { missing: 'invalid' };
+    if (!hasStart || !isDeclared) return { missing: 'invalid' };
     for (const record of known ? [] : records) bytes += countRecordBytes(record);
     if (bytes > LISTS_BYTES_MAX) return { missing: 'tooLarge' };
     lists.set(list.id, lines);
   }
-  return { ...view, lists, neededCounts };
+  return { ...view, lists };
 }

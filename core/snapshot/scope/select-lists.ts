@@ -14,7 +14,7 @@ import { isDeletedSince } from './deleted-records.ts';
 import type { NameScope } from './names.ts';
 import { selectExperiment } from './select-experiment.ts';
 
-/** Returns the records of a list, with null for each one that an earlier export left out, or none if the source no longer has it. */
+/** Returns the records of a list, with null for each one that must stay out of exports, or none if the source no longer has it. */
 export type ReadList = (list: ListSetting) => Promise<readonly (ListRecord | null)[]>;
 
 /** The experiment and the lists of a source, and the topics whose logs are not written although they are selected. */
@@ -56,8 +56,6 @@ interface ListSource {
 /**
  * Yields the experiment's lists, and then the others that the exported producers have. A record of those is kept only if every topic that
  * it can have gone to is exported with its log, and has lost nothing to DeleteRecords since. Nothing records where each one was stored.
- *
- * A list that no producer has any more keeps only what the steps can send, because the user may have edited it to remove a later record.
  */
 async function* selectLists(
   { readList, experiment, omittedLogs }: ListSource,
@@ -77,24 +75,15 @@ async function* selectLists(
   };
   const isInScope = ({ configured: { data } }: Holder) =>
     !scope || (scope.allows(['process', data.process]) && scope.allows(['topic', data.topic]));
-  const { present, all } = listHolders(history, selection);
-  const isPresent = (id: string) => present.some(({ list }) => list.id === id);
+  const present = listHolders(history, selection);
   const toExported = (id: string, records: ExportedList['records']) => {
-    const holders = isPresent(id) ? present : all;
-    const sentCount = Math.max(
-      0,
-      ...holders.flatMap(({ list, position }) => (list.id === id ? position : [])),
-    );
+    const positions = present.flatMap(({ list, position }) => (list.id === id ? position : []));
+    // The unsent records of a replaced list are also in its producer's present one, where they are counted.
+    const sentCount = positions.length > 0 ? Math.max(...positions) : records.length;
     return { id, records, unsentCount: records.slice(sentCount).filter(Boolean).length };
   };
   const loaded = 'missing' in experiment ? undefined : experiment;
-  for (const [id, records] of loaded?.lists ?? []) {
-    const end = isPresent(id) ? records.length : (loaded?.neededCounts.get(id) ?? 0);
-    yield toExported(
-      id,
-      records.map((record, index) => (index < end ? record : null)),
-    );
-  }
+  for (const [id, records] of loaded?.lists ?? []) yield toExported(id, records);
   for (const [id, holders] of groupBy(present, ({ list }) => list.id)) {
     if (loaded?.lists.has(id)) continue;
     const { list } = holders.find(isInScope) ?? {};
@@ -115,12 +104,11 @@ async function* selectLists(
   }
 }
 
-/** Returns the holders at the end of the selected time range, and all that there have been. */
+/** Returns the holders at the end of the selected time range. */
 function listHolders(
   { baseline, events }: SnapshotHistory,
   selection: ResolvedSelection['selection'],
-): Record<'present' | 'all', readonly Holder[]> {
-  const all: Holder[] = [];
+): readonly Holder[] {
   const holders = new Map<string, Holder>();
   const range = { ...selection, fromMs: null };
   for (const event of [...baseline, ...events].sort((a, b) => a.seq - b.seq)) {
@@ -130,16 +118,13 @@ function listHolders(
       if (holder && holder.list.id === list?.id) holder.configured = event;
       else if (!isInTimeRange(event, range)) continue;
       // The ID becomes the name of a file.
-      else if (list && LIST_ID.test(list.id)) {
-        const added = { list, configured: event, position: 0 };
-        holders.set(process, added);
-        all.push(added);
-      } else holders.delete(process);
+      else if (list && LIST_ID.test(list.id)) holders.set(process, { list, configured: event, position: 0 });
+      else holders.delete(process);
     } else if (event.type === 'process.counted' && isInTimeRange(event, range)) {
       const holder = holders.get(event.data.process);
       if (holder) holder.position = event.data.listPosition?.next ?? 0;
     } else if (event.type === 'process.removed' && isInTimeRange(event, range))
       holders.delete(event.data.process);
   }
-  return { present: [...holders.values()], all };
+  return [...holders.values()];
 }

@@ -1,11 +1,6 @@
 /** Follows the clients of an experiment through its steps, to find the topics, patterns and lists that each has had. */
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
-import {
-  findStepList,
-  listActors,
-  listClients,
-  listSendCounts,
-} from '#core/lab-api/experiment/experiment-clients.ts';
+import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import { DEFAULT_TEMPLATE, listNamedTopics, toPatternKey } from '#core/lab-api/record-template.ts';
 import type { DatedTopic, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 
@@ -23,8 +18,6 @@ export interface TracedRecords {
   readonly holders: Set<TracedClient>;
   /** True if a record of it was sent, or a client has it at the end. */
   isNeeded: boolean;
-  /** The number of a list's first records that the steps can send, whatever their outcomes. Infinite after an auto-send. */
-  reach: number;
 }
 
 /** One client. Its letter can later belong to another. */
@@ -47,7 +40,6 @@ export interface TracedStep {
 /** Returns each step with its clients, which have what all the steps gave them. */
 export function traceClients(steps: readonly ExperimentStep[]): readonly TracedStep[] {
   const starts = listClients(steps);
-  const sendCounts = listSendCounts(steps);
   const clients = new Map<string, TracedClient>();
   const present = new Set<TracedClient>();
   const traced = steps.map((step, index): TracedStep => {
@@ -61,7 +53,6 @@ export function traceClients(steps: readonly ExperimentStep[]): readonly TracedS
       const own = topics.filter(({ name }) => call !== 'sandbox.load' || names.includes(name));
       const client = { start: step, settings, topics: own, records: [] };
       const records = actor?.records.at(-1) ?? createRecords(seq, settings);
-      if (call === 'clients.restore') records.reach = input.listPosition;
       give(records, client);
       given.set(process, records);
       clients.set(process, client);
@@ -74,9 +65,6 @@ export function traceClients(steps: readonly ExperimentStep[]): readonly TracedS
     if (actor && call === 'producers.configure') actor.settings = input.settings;
     if (actor && call === 'producers.setRecords' && input.records) {
       const records = createRecords(seq, input.records);
-      // In an edited list, each instance continues from its own place.
-      if ('list' in input.records && input.records.position > 0)
-        records.reach = Math.max(input.records.position, actor.records.at(-1)?.reach ?? 0);
       for (const each of new Set([actor, ...present])) if (isInstance(each, actor)) give(records, each);
       given.set(input.process, records);
     }
@@ -84,32 +72,15 @@ export function traceClients(steps: readonly ExperimentStep[]): readonly TracedS
     const automatic = step.outcome.records.flatMap((row) =>
       row.isUncounted && row.count > 0 ? (clients.get(row.process) ?? []) : [],
     );
-    if (SENDS.test(call)) markNeeded(actors, call === 'producers.startAuto' ? Infinity : sendCounts[index]);
-    markNeeded(automatic, Infinity);
+    markNeeded([...(SENDS.test(call) ? actors : []), ...automatic]);
     return { step, clients: new Map(clients), given };
   });
   markNeeded([...present]);
   return traced;
 }
 
-/** Returns how many first records the steps need of each of their lists, by ID. It is at least one, and at most the list's length. */
-export function countNeededRecords(steps: readonly ExperimentStep[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const { step, given } of traceClients(steps)) {
-    const list = findStepList(step);
-    if (list === undefined) continue;
-    const [{ reach } = { reach: Infinity }] = given.values();
-    // Restored instances each name the list, and one continues where the other has committed.
-    counts.set(list.id, Math.min(list.count, (counts.get(list.id) ?? 0) + Math.max(1, reach)));
-  }
-  return counts;
-}
-
-function markNeeded(clients: readonly TracedClient[], sendCount = 0): void {
-  for (const records of clients.flatMap((client) => client.records.slice(-1))) {
-    records.isNeeded = true;
-    records.reach += sendCount;
-  }
+function markNeeded(clients: readonly TracedClient[]): void {
+  for (const records of clients.flatMap((client) => client.records.slice(-1))) records.isNeeded = true;
 }
 
 function createRecords(seq: number, { template, list }: Pick<ProducerSettings, 'template' | 'list'>) {
@@ -119,7 +90,6 @@ function createRecords(seq: number, { template, list }: Pick<ProducerSettings, '
     hasContents: isOwnPattern || list !== undefined,
     holders: new Set<TracedClient>(),
     isNeeded: false,
-    reach: 0,
   };
 }
 

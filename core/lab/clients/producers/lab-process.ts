@@ -6,7 +6,6 @@ import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { listNamedTopics } from '#core/lab-api/record-template.ts';
-import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type {
   LabFailure,
@@ -34,6 +33,7 @@ import type {
   ProducerCommand,
   ProducerReport,
 } from './producer-messages.ts';
+import type { RecordLists } from './record-lists.ts';
 
 /** Maximum wait for a process to confirm a pause or resume, which can be slow on a loaded machine. */
 const CONFIRMATION_TIMEOUT_MS = 1_000;
@@ -58,8 +58,8 @@ export interface LabProcessOptions {
   /** Returns the number of a client's latest frame with this API and error code, or null. */
   readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
   readonly findTopic: FindTopic;
-  /** Returns a list of records, which must have been loaded before the launch. */
-  readonly findList: (id: string) => readonly ListRecord[] | undefined;
+  /** Its list must have been loaded before the launch. */
+  readonly lists: Pick<RecordLists, 'find' | 'sent'>;
   /** Called when the producer is initialised. Returns the record after which it continues. */
   readonly takeOver: (process: LabProcess) => RecordName;
 }
@@ -311,17 +311,17 @@ export class LabProcess implements ProcessListener {
   }
 
   #sendList(position: number | undefined, hasChanged: boolean): void {
-    const { list } = this.settings;
-    const records = hasChanged ? ((list && this.#options.findList(list.id)) ?? []) : undefined;
+    const listId = this.settings.list?.id ?? '';
+    const list = hasChanged ? { id: listId, records: this.#options.lists.find(listId) ?? [] } : undefined;
     this.#listPosition = position ?? this.#listPosition;
     if (this.#launched === undefined || this.#state === 'dead') return;
-    if (position === undefined) return void this.command({ kind: 'setList', records }).catch(() => undefined);
+    if (position === undefined) return void this.command({ kind: 'setList', list }).catch(() => undefined);
     this.#listChanges++;
     // A promise would settle only after the reports that arrive together with the response.
     const done = () => void this.#listChanges--;
     const id = this.#nextCommandId++;
     this.#pending.set(id, { resolve: done, reject: done });
-    this.#launched.send({ kind: 'setList', id, position, records } as Json);
+    this.#launched.send({ kind: 'setList', id, position, list } as Json);
   }
 
   /** A list never repeats by itself, because a repeat would look like a duplicate. */
@@ -506,6 +506,12 @@ export class LabProcess implements ProcessListener {
       }
       case 'recordCounts':
         this.#count(report);
+        return;
+      case 'listSent':
+        this.#options.lists.sent.add(report.listId, report.from, report.to);
+        return;
+      case 'firstKeySent':
+        this.#options.lists.sent.addFirstKey(report.listId);
         return;
       case 'batches':
         for (const { type, data } of report.notices) {

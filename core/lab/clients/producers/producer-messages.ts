@@ -30,6 +30,9 @@ export type PlannedRecord = {
 /** A generated record, or one of a list. */
 export type OutgoingRecord = PlannedRecord | ListRecord;
 
+/** A list's records, with the ID under which the lab keeps them. */
+export type IdentifiedList = { readonly id: string; readonly records: readonly ListRecord[] };
+
 /** The settings of a producer's records and of auto mode, which can change while it runs. */
 export type AutoSettings = Pick<
   ProducerSettings,
@@ -89,7 +92,7 @@ export type ProducerCommand =
       readonly kind: 'setList';
       readonly id: number;
       readonly position?: number | undefined;
-      readonly records?: readonly ListRecord[] | undefined;
+      readonly list?: IdentifiedList | undefined;
     }
   | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }
   /** Writes the records of one more auto-mode transaction, leaves it open and stops auto mode. */
@@ -147,6 +150,10 @@ export type ProducerReport =
       readonly listPosition: number;
       readonly pending: number;
     }
+  /** It is about to send a list's records, up to but not including `to`. */
+  | { readonly kind: 'listSent'; readonly listId: string; readonly from: number; readonly to: number }
+  /** It is about to send a tombstone with the key of a list's first record. */
+  | { readonly kind: 'firstKeySent'; readonly listId: string }
   /** Accumulator events, in order. */
   | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }
   | { readonly kind: 'response'; readonly event: ResponseEvent }

@@ -10,7 +10,6 @@ import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RecordMetadata } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
-import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import type { ResponseNotice } from '#core/protocol/client-connection.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
@@ -27,6 +26,7 @@ import type {
   AcknowledgedRecord,
   AutoSettings,
   ClockCommand,
+  IdentifiedList,
   OutgoingRecord,
   OutputDetails,
   PlannedRecord,
@@ -83,7 +83,7 @@ export class ProducerWorker {
   #sentInTransaction = 0;
   #generatedCount = 0;
   #letter = '';
-  #list: readonly ListRecord[] = [];
+  #list: IdentifiedList = { id: '', records: [] };
   #listPosition = 0;
   #pendingRecords = 0;
   #isCountReportDue = false;
@@ -207,7 +207,7 @@ export class ProducerWorker {
           command.isTombstone ? this.#createTombstone() : this.#takeFromList(),
         );
       case 'setList':
-        this.#list = command.records ?? this.#list;
+        this.#list = command.list ?? this.#list;
         this.#listPosition = command.position ?? this.#listPosition;
         return;
       case 'setAuto':
@@ -454,17 +454,17 @@ export class ProducerWorker {
   }
 
   #takeFromList(): readonly OutgoingRecord[] {
-    const records = this.#list.slice(
-      this.#listPosition,
-      this.#listPosition + this.#auto.recordsPerTransaction,
-    );
+    const from = this.#listPosition;
+    const records = this.#list.records.slice(from, from + this.#auto.recordsPerTransaction);
     this.#listPosition += records.length;
+    this.#context.report({ kind: 'listSent', listId: this.#list.id, from, to: this.#listPosition });
     return records;
   }
 
   /** Before the first record of the list is sent, the tombstone has its key. */
   #createTombstone(): readonly OutgoingRecord[] {
-    const last = this.#list[Math.max(0, this.#listPosition - 1)];
+    const last = this.#list.records[Math.max(0, this.#listPosition - 1)];
+    if (this.#listPosition === 0) this.#context.report({ kind: 'firstKeySent', listId: this.#list.id });
     return last ? [{ ...last, value: null, headers: [] }] : [];
   }
 
@@ -475,7 +475,7 @@ export class ProducerWorker {
     this.#stopAuto = repeat(this.#producerClock, 1000 / auto.transactionsPerSecond, () => {
       // Skip the tick while busy, so that transactions do not queue up when the broker is slower than the rate.
       if (this.#queuedCommandCount > 0 || this.#pendingRecords >= PENDING_RECORDS_MAX) return;
-      if (auto.list && this.#listPosition >= this.#list.length) return;
+      if (auto.list && this.#listPosition >= this.#list.records.length) return;
       this.#enqueue(() => this.#runAutoTransaction());
     });
   }

@@ -6,6 +6,7 @@ import { formatListLine, type ListSetting } from '#core/lab-api/records/list-set
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import { readListFile } from '#core/snapshot/archive/list-file.ts';
+import { SentRecords } from './sent-records.ts';
 
 const LIST_FILE = /^fencepost-records-(\w+)\.ndjson$/;
 const RECORDS_PER_WRITE = 250;
@@ -19,6 +20,7 @@ export class RecordLists {
   directory: string | undefined;
   /** The lists that are kept even if no producer has them, because a step of the experiment does. */
   readonly heldIds = new Set<string>();
+  readonly sent = new SentRecords();
   readonly #platform: Platform;
   readonly #loaded = new Map<string, readonly ListRecord[]>();
   readonly #writing = new Set<string>();

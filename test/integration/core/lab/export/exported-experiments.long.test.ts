@@ -4,6 +4,8 @@ import { assert, describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { EXPERIMENT_LIMITS, type Experiment } from '#core/lab-api/experiment/experiment.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { deleteRecords } from '../../../../support/lab/delete-records.ts';
@@ -88,7 +90,7 @@ test('keeps the steps and every list that they sent from, also in an export of t
   });
 });
 
-test('leaves out an unsent record that was deleted from its list', async () => {
+test('counts the unsent records of an edited list once', async () => {
   const { driver, lab, add, commit } = await start();
   const process = await add('orders', { recordsPerTransaction: 2 });
   const orders = toOrders('ORD', 9);
@@ -103,6 +105,142 @@ test('leaves out an unsent record that was deleted from its list', async () => {
   for (const each of [path, await driver.export(await driver.open(path))])
     expect(await readText(each)).not.toContain('PRIVATE');
   await expectToRepeat(driver, path);
+});
+
+describe('an unsent record that was deleted from its list', () => {
+  const orders = toOrders('ORD', 9);
+  const withPrivate = (index: number) => orders.toSpliced(index, 0, toOrder('PRIVATE'));
+
+  /** Returns a producer that has committed its first two records, which an earlier instance had sent too. */
+  async function sendTwice(records: readonly ListRecord[]) {
+    const started = await start();
+    const { driver, lab, add, commit } = started;
+    const process = await add('orders', { recordsPerTransaction: 2 });
+    await setList(driver.call, process, records);
+    for (const call of ['producers.send', 'producers.kill', 'producers.restart'] as const)
+      await lab.press(call, { process });
+    await commit(process);
+    return { ...started, process };
+  }
+
+  async function expectToOmit(driver: ReplayLab): Promise<void> {
+    const path = await driver.export();
+    expect(await readText(path)).not.toContain('PRIVATE');
+    await expectToRepeat(driver, path);
+    await expectToRepeat(driver, await driver.export(await driver.open(path)));
+  }
+
+  test('is not exported after a resend, even with a time range that ends before the edit', async () => {
+    const { driver, lab, commit, process } = await sendTwice(withPrivate(2));
+    const toMs = driver.sim.lab.clock.nowMs();
+    await lab.think(1000);
+    await setList(driver.call, process, orders, { position: 2 });
+    await commit(process);
+    await expectToOmit(driver);
+    for (const range of [{ toMs }, { fromMs: toMs - 500, toMs }])
+      expect(await readText(await driver.export(range))).not.toContain('PRIVATE');
+  });
+
+  test('is not exported after an auto-send that continued through an earlier edit', async () => {
+    const { driver, lab, add } = await start();
+    const process = await add('orders', { recordsPerTransaction: 1 });
+    await setList(driver.call, process, withPrivate(8));
+    await lab.press('producers.startAuto', { process });
+    await lab.think(2500);
+    await setList(driver.call, process, [...withPrivate(8), toOrder('LAST')], { position: 1 });
+    await lab.think(1500);
+    await lab.press('producers.stopAuto', { process });
+    await setList(driver.call, process, toOrders('OTHER', 2));
+    await expectToOmit(driver);
+  });
+
+  test('is not exported if the producer has skipped it', async () => {
+    const { driver, lab, commit, process } = await sendTwice(orders);
+    await lab.press('producers.startSecondInstance', { process });
+    await lab.think(1000);
+    await commit('B');
+    await setList(driver.call, process, withPrivate(3), { position: 2 });
+    await commit('B');
+    await setList(driver.call, 'B', toOrders('OTHER', 2));
+    expect(await readText(await driver.export())).not.toContain('PRIVATE');
+  });
+
+  test('is exported without its value if a tombstone had its key', async () => {
+    const { driver, lab, add } = await start();
+    const process = await add('orders');
+    await setList(driver.call, process, [{ ...toOrder('PRIVATE'), key: 'customer-7' }]);
+    await lab.press('producers.sendTombstone', { process });
+    await setList(driver.call, process, orders);
+    await expectToOmit(driver);
+  });
+
+  test('is not exported from the list of an earlier visit', async () => {
+    const { driver, process } = await sendTwice(withPrivate(4));
+    await driver.relaunch();
+    const lab = new StepLab(driver.sim);
+    for (const call of ['producers.restart', 'producers.send', 'producers.commit'] as const)
+      await lab.press(call, { process });
+    await setList(driver.call, process, toOrders('OTHER', 2));
+    await expectToOmit(driver);
+  });
+
+  test.each([0, 1, 2, 3, 4, 5])('is not exported after random sends and edits (seed %i)', async (seed) => {
+    const random = new SeededRandom(seed * 7919 + 1);
+    const { driver, lab, add } = await start();
+    await add('orders', { recordsPerTransaction: 2, ...(seed % 3 === 0 && { transactionalId: null }) });
+    let records = toOrders('ORD', 30);
+    await setList(driver.call, 'A', records);
+    for (let step = 0; step < 25; step++) {
+      const { value: clients } = await driver.call('producers.list', {});
+      const {
+        id: process,
+        list,
+        availableCommands,
+      } = requireNonNull(clients[random.nextInt(clients.length)], 'a client');
+      const commands = [
+        ...availableCommands.filter((name) => name !== 'pause'),
+        'edit',
+        'rewindList',
+      ] as const;
+      const command =
+        availableCommands.includes('send') && !list?.isAtEnd && random.nextInt(2)
+          ? 'send'
+          : commands[random.nextInt(commands.length)];
+      if (command === 'edit') {
+        const index = random.nextInt(10);
+        records = records.toSpliced(index, random.nextInt(3), toOrder(`ORD-${100 + step}`));
+        const position = list && list.position <= index ? list.position : 0;
+        await setList(driver.call, process, records, { position });
+      } else await lab.press(`producers.${command}` as 'producers.send', { process });
+      await lab.think(1000);
+    }
+    if (seed % 2 === 0) {
+      records = toOrders('OTHER', 1);
+      await setList(driver.call, 'A', records);
+    }
+    const path = await driver.export();
+    // The logs and the timeline have every record that was sent.
+    const keys = new Set(records.map(({ key }) => key));
+    for (const [name, bytes] of await readEntries(path))
+      if (!name.startsWith('records/')) for (const [key] of String(bytes).matchAll(/ORD-\d+/g)) keys.add(key);
+    for (const [key] of (await readText(path)).matchAll(/ORD-\d+/g)) expect(keys).toContain(key);
+    await expectToRepeat(driver, path);
+  });
+
+  test.each([
+    [8, 'differs'],
+    [3, 'incomplete'],
+    [2, 'incomplete'],
+  ])('at index %i gives a run that sends further the verdict %s', async (index, verdict) => {
+    const { driver, process } = await sendTwice(withPrivate(index));
+    await setList(driver.call, process, orders, { position: 2 });
+    // Without the kill and the restart, the second Send takes the third and fourth records.
+    const opened = await driver.open(await driver.export());
+    const view = await (await startRerun(driver.sim, { ...opened, unticked: [4, 5] })).play();
+    expect(view.end?.verdict, formatPlayed(view)).toBe(verdict);
+    const reasons = new Set(view.played.flatMap(({ reason }) => reason?.key ?? []));
+    expect([...reasons]).toEqual(verdict === 'incomplete' ? ['lab.rerun.cutList'] : []);
+  });
 });
 
 test('records why a file has no experiment', async () => {

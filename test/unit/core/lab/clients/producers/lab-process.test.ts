@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { EventBus } from '#core/events/event-bus.ts';
 import { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { ProcessConnection } from '#core/lab/clients/producers/producer-messages.ts';
+import { SentRecords } from '#core/lab/clients/producers/sent-records.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { createProducerSettings } from '../../../../../support/lab/running-lab.ts';
 
@@ -18,7 +19,7 @@ async function launch(pauseMethod: 'signal' | 'pipe') {
     clock,
     bus,
     findTopic: () => undefined,
-    findList: () => undefined,
+    lists: { find: () => undefined, sent: new SentRecords() },
     findFrame: () => null,
     takeOver: () => ({ letter: 'x', number: 0 }),
   });
