@@ -67,6 +67,11 @@ export class StateStore {
     return undefined;
   }
 
+  /** Returns what the store has under `key`, to compare it with a new value. Unlike `read`, it does not allow a write after a failed read. */
+  peek(key: string): unknown {
+    return this.#entries.get(key);
+  }
+
   /**
    * Stores `value` under `key` and replaces the file, which only its owner can read, atomically. The value is durable when this returns.
    *

@@ -65,8 +65,7 @@ export function restoreClients(
   for (const [topic, count] of state.read(LETTERS_KEY, LETTERS) ?? [])
     recordNumbers.reserveLetters(topic, count);
   const store = (key: string, value: Json): void => {
-    if (JSON.stringify(value) !== JSON.stringify(state.read(key, v.unknown()) ?? []))
-      state.tryWrite(key, value);
+    if (JSON.stringify(value) !== JSON.stringify(state.peek(key) ?? [])) state.tryWrite(key, value);
   };
   let cancelSave: Cancel | undefined;
   const save = ({ isFinal } = { isFinal: false }): void => {

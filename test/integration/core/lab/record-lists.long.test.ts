@@ -366,27 +366,31 @@ test('gives a pattern with a topic and a partition to every instance, and keeps 
   ]);
 });
 
-test('keeps a list through a launch that could not read its producer', async () => {
-  const { driver, sim, call, press } = await startWith(ORDERS);
-  const { readFile } = NodeDisk.prototype;
-  const failing = vi.spyOn(NodeDisk.prototype, 'readFile').mockImplementation(function (
-    this: NodeDisk,
-    path,
-  ) {
-    if (path.endsWith('fencepost-clients.json')) throw createDiskError('EIO', path);
-    return readFile.call(this, path);
-  });
-  onTestFinished(() => failing.mockRestore());
-  await driver.relaunch();
-  expect(await listNext(call)).toEqual([]);
-  expect((await call('snapshots.listSavedRuns', null)).notices).toContainEqual({ kind: 'clients' });
-  await press('producers.start', DEFAULT_SETTINGS);
-  await setList(call, 'A', MIXED.slice(4));
-  await sim.settle(sim.lab.stop());
-  failing.mockRestore();
-  await driver.relaunch();
-  expect(await listNext(call)).toEqual(['ORD-1001']);
-});
+test.each(['before', 'after'])(
+  'keeps a list if a read error at the launch ends %s the quit',
+  async (ending) => {
+    const { driver, sim, call, press } = await startWith(ORDERS);
+    const { readFile } = NodeDisk.prototype;
+    const failing = vi.spyOn(NodeDisk.prototype, 'readFile').mockImplementation(function (
+      this: NodeDisk,
+      path,
+    ) {
+      if (path.endsWith('fencepost-clients.json')) throw createDiskError('EIO', path);
+      return readFile.call(this, path);
+    });
+    onTestFinished(() => failing.mockRestore());
+    await driver.relaunch();
+    expect(await listNext(call)).toEqual([]);
+    expect((await call('snapshots.listSavedRuns', null)).notices).toContainEqual({ kind: 'clients' });
+    if (ending === 'before') failing.mockRestore();
+    await press('producers.start', DEFAULT_SETTINGS);
+    await setList(call, 'A', MIXED.slice(4));
+    await sim.settle(sim.lab.stop());
+    failing.mockRestore();
+    await driver.relaunch();
+    expect(await listNext(call)).toEqual(['ORD-1001']);
+  },
+);
 
 test('refuses records that cannot be sent, and changes nothing', async () => {
   const { sim, call, press } = await startWith(ORDERS);
