@@ -122,13 +122,17 @@ test('a list with a mistake is still in the editor after it was closed', { tag: 
   await expect(editor.getByRole('alert')).toContainText('unchanged');
   await text.press('Escape');
   await expect(editor).toBeHidden();
+  const reminder = ui.client('A').getByText('Your last edit has a mistake');
+  await expect(reminder).toBeVisible();
 
   await nextRecord.click();
   await expect(text).toHaveValue(unfinished);
   await expect(editor.getByRole('alert')).toContainText('unchanged');
   // Emptying the field gives up the edit.
   await text.fill('');
+  await expect(editor).toContainText('keeps its list');
   await text.press('Escape');
+  await expect(reminder).toBeHidden();
   await nextRecord.click();
   await expect(text).toHaveValue(list);
 
@@ -144,4 +148,31 @@ test('a list with a mistake is still in the editor after it was closed', { tag: 
   await ui.selectClient('A');
   await nextRecord.click();
   await expect(text).toHaveValue(ORDERS.join('\n'));
+});
+
+test('during an auto-send, a deletion applies at once, and typing says that it waits', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const { editor, nextRecord } = await ui.addProducer();
+  await nextRecord.click();
+  await editor.getByRole('radio', { name: 'List' }).click();
+  const text = editor.getByLabel('Text of the list');
+  const count = editor.getByRole('status');
+  const orders = Array.from({ length: 500 }, (_, index) => `{"orderId":"ORD-${index}"}`);
+  await paste(text, orders.join('\r\n'));
+  await expect(count).toHaveText('500 records');
+  await ui.pressOption('Auto-send');
+  await expect(ui.button('Stop all auto-sending')).toBeVisible();
+
+  await text.fill(orders.slice(0, -1).join('\n'));
+  await expect(count).toHaveText('499 records');
+  await text.fill([...orders, '{"orderId":"ORD-"}'].join('\n'));
+  await expect(editor).toContainText('only when you leave the field');
+  await expect(count).toHaveText('499 records');
+  await text.blur();
+  await expect(count).toHaveText('501 records');
+  await expect(editor).not.toContainText('only when you leave the field');
 });

@@ -1,5 +1,5 @@
 import { createContext } from 'svelte';
-import { SvelteSet } from 'svelte/reactivity';
+import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { EXTERNAL_CLIENTS_MAX, isExternalProcess } from '#core/base/external-process.ts';
 import { findFreeName } from '#core/base/free-name.ts';
@@ -47,7 +47,10 @@ export class SandboxStore {
   /** The clients that had a card when the user chose one. */
   #idsWhenPinned: readonly string[] = [];
   /** For each producer, the list that its last editor could not store, and the records that it was to replace. */
-  readonly #drafts = new Map<string, { readonly draft: ListDraft | undefined; readonly base: string }>();
+  readonly #drafts = new SvelteMap<
+    string,
+    { readonly draft: ListDraft | undefined; readonly base: string }
+  >();
   /** The external clients that a live headline has named, each with the kinds of its moments. */
   readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
   /** Resolves when the editor that was closed last has stored its edits. */
@@ -226,9 +229,14 @@ export class SandboxStore {
     this.pinClient(process);
     this.recordsEditor = new RecordsEditor(this.#labWindow, process);
     if (mode) this.recordsEditor.mode = mode;
+    const draft = this.findDraft(processId);
+    if (draft) this.recordsEditor.resume(draft);
+  }
+
+  /** Returns the list that a producer's last editor could not store, unless it would replace what another instance has got since. */
+  findDraft(processId: string): ListDraft | undefined {
     const { draft, base } = this.#drafts.get(processId) ?? {};
-    // The draft would replace what the user has since given to another instance.
-    if (draft && base === this.#identifyRecords(processId)) this.recordsEditor.resume(draft);
+    return base === this.#identifyRecords(processId) ? draft : undefined;
   }
 
   /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported, and a list is kept for correction. */

@@ -187,6 +187,9 @@
   {#if process && hasAllButtons}
     <div class="row lifecycle">{@render lifecycle()}</div>
   {/if}
+  {#if hasAllButtons && !isEditing && !cursor.isPast && sandbox.findDraft(client.id)}
+    <p class="error">{t('compose.hasDraft')}</p>
+  {/if}
   {#if isOpen}
     {#if isExpanded}
       <ClientOptions {client} />

@@ -127,6 +127,10 @@
     {/if}
     {#if editor.problem}
       <p role="alert">{format(editor.problem)}<br>{t('compose.unchanged')}</p>
+    {:else if editor.isHeldBack}
+      <p class="note" aria-live="polite">{t('compose.heldBack')}</p>
+    {:else if list && editor.mode === 'list' && !isAsking && !editor.isLoading && editor.text.trim() === ''}
+      <p class="note" aria-live="polite">{t('compose.listStays')}</p>
     {/if}
   </div>
 {/snippet}
@@ -171,6 +175,9 @@
   p {
     color: var(--status-aborted);
     overflow-wrap: anywhere;
+  }
+  .note {
+    color: var(--text-1);
   }
   /* There is no room beside the cards, so the editor follows them. */
   @media (max-width: 799px) {

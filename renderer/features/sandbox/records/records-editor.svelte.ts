@@ -48,6 +48,8 @@ export class RecordsEditor {
   /** Whether the stored list has yet to arrive. */
   isLoading = $state(false);
   isSaving = $state(false);
+  /** Whether an edit waits for `commit`. */
+  isHeldBack = $state(false);
   readonly #labWindow: LabWindow;
   readonly #unsaved = new Set<'records' | 'count'>();
   #queue: Promise<unknown>;
@@ -79,14 +81,18 @@ export class RecordsEditor {
     this.choose({ mode: 'list', ...draft });
   }
 
-  /** Applies typing. While the producer sends by itself, half a word must not be sent, so the edit waits for `commit`. */
+  /** Applies typing. While the producer sends by itself, half a word must not be sent, so any edit but a deletion of lines waits for `commit`. */
   type(changes: Partial<Pick<RecordsEditor, 'pattern' | 'text' | 'choices' | 'count'>>): void {
     if (changes.text?.trim() === '') this.#forgetSource();
     Object.assign(this, changes);
     this.#unsaved.add('count' in changes ? 'count' : 'records');
     clearTimeout(this.#timer);
     const isAuto = this.#labWindow.labStore.autoProducers.some(({ id }) => id === this.processId);
-    this.#timer = setTimeout(() => isAuto || void this.commit(), TYPING_PAUSE_MS);
+    const mustWait = isAuto && !('text' in changes && hasOnlyLostLines(this.#storedText, this.text));
+    this.#timer = setTimeout(() => {
+      if (mustWait) this.isHeldBack = true;
+      else void this.commit();
+    }, TYPING_PAUSE_MS);
   }
 
   /** Applies a choice, and stores it at once. */
@@ -125,6 +131,7 @@ export class RecordsEditor {
   save(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
+    this.isHeldBack = false;
     const saved = this.#queue.then(() => this.#store());
     this.#queue = saved.catch(() => undefined);
     return saved;
@@ -220,4 +227,11 @@ export class RecordsEditor {
     this.records = records;
     this.#storedText = text;
   }
+}
+
+function hasOnlyLostLines(before: string, after: string): boolean {
+  const toLines = (text: string) => text.split(/\r?\n/).filter(Boolean);
+  const [had, has] = [toLines(before), toLines(after)];
+  const known = new Set(had);
+  return has.length < had.length && has.every((line) => known.has(line));
 }
