@@ -93,8 +93,7 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     'producers.killInTransaction': ({ process: id }) =>
       act(id, 'kill', async (process) => {
         checkNextRecords(lab, process);
-        await process.command({ kind: 'haltInTransaction' });
-        await process.kill();
+        await process.killInTransaction();
       }),
     'producers.configure': async ({ process: id, settings }) =>
       toView(await configure(lab, processes.get(id), settings)),

@@ -1,4 +1,4 @@
-/** A file lacks the end of a list that was replaced. A run that gets further in it than the original did must not blame a change for that. */
+/** A plan can lack the end of a list that was replaced. A run that gets further in it than the original did must not blame a change for that. */
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';

@@ -67,10 +67,10 @@ export function listBusyClients(
   // A group cannot rebalance while a message of one member waits.
   const isGroupHeld = senders.some((id) => history.processes.find(id)?.settings.consumer);
   const isSettled = (process: LabProcess): boolean => {
-    const { id, state, settings } = process;
+    const { id, state, settings, isHalting } = process;
     const isAutomatic =
       followed.automaticTopics.has(settings.consumer?.topic ?? '') || settings.transactionsPerSecond > 0;
-    if (!followed.clients.has(id) || (isAutomatic && state === 'running')) return true;
+    if (!followed.clients.has(id) || (isAutomatic && state === 'running' && !isHalting)) return true;
     const { transactionalId } = settings;
     const isCompleting =
       transactionalId !== null &&

@@ -73,10 +73,11 @@ export class Player implements Rerun {
   #isAside = false;
   /** True once a step was unsettled in the original, so that a difference can come from the pace of the steps. */
   #isPaced = false;
-  #hasOtherTimeouts = false;
+  /** True once time alone has done something that it did not do in the original: a timeout, an ISR change, or the end of an auto-send. */
+  #hasOtherTiming = false;
   #hasStalled = false;
   #isOverfull = false;
-  /** True once a step has needed records that the file lacks. */
+  /** True once a step has needed records that the plan lacks. */
   #hasLackedRecords = false;
   #addedCount = 0;
   #newTimeout: RerunView['newTimeout'] = null;
@@ -100,6 +101,11 @@ export class Player implements Rerun {
       onStep: (step, begun) => this.#onStep(step, begun),
       onOutcome: (change) => this.#onOutcome(change),
     };
+    lab.scope.add(
+      lab.bus.subscribe(({ type, data }) => {
+        if (type === 'process.counted') this.#checkAutoSend(data.process);
+      }),
+    );
     lab.scope.add(repeat(lab.clock, LOG_LIMIT.checkMs, () => this.#limitLogs()));
     this.#run(async () => {
       while (this.#isActive && (this.#next?.number ?? Infinity) < plan.firstStop) await this.#play();
@@ -157,6 +163,20 @@ export class Player implements Rerun {
     for (const client of this.#lab.processes.all()) void client.kill();
   }
 
+  /** An auto-send stops at the end of its list, which it reaches sooner than in the original if the steps are played more slowly. */
+  #checkAutoSend(processId: string): void {
+    const [letter, client] = [...this.#clients].find(([, { id }]) => id === processId) ?? [];
+    if (
+      !client?.settings.transactionsPerSecond ||
+      client.listPosition < (client.settings.list?.count ?? Infinity)
+    )
+      return;
+    const later = this.plan.steps.slice(this.#played.length + Number(this.#playing !== undefined));
+    this.#hasOtherTiming ||= later.some(({ step }) =>
+      step.outcome.records.some((row) => row.process === letter && row.isUncounted),
+    );
+  }
+
   #run(play: () => Promise<void>): void {
     const { bus, clock, history, stateReporter } = this.#lab;
     // A step that the user or a timer has begun arrives during an event, which must reach its other subscribers first.
@@ -201,7 +221,7 @@ export class Player implements Rerun {
       this.#run(() => this.#play(begun));
     } else if (step.origin === 'timer') {
       this.#newTimeout ??= { number: next.number, step };
-      this.#hasOtherTimeouts = true;
+      this.#hasOtherTiming = true;
       void sleep(this.#lab.clock, 0).then(() => this.#lab.bus.publish('rerun.changed', {}));
     } else if (step.call !== 'faults.startStepping' || !step.input.isTurn) {
       const wasAside = this.#isAside;
@@ -235,7 +255,7 @@ export class Player implements Rerun {
       return;
     }
     const outOfSync = this.plan.steps[this.#played.length - 1]?.step.outOfSync;
-    if (!this.#isChanged && !hasIsrsOf(this.#lab, outOfSync)) this.#hasOtherTimeouts = true;
+    if (!this.#isChanged && !hasIsrsOf(this.#lab, outOfSync)) this.#hasOtherTiming = true;
     this.#expected = addOutcomes(this.#expected, step.outcome);
     let reason: Message | undefined;
     if (begun === undefined) {
@@ -268,7 +288,7 @@ export class Player implements Rerun {
     const isLast = this.#played.length === this.plan.steps.length - 1;
     this.#isPaced ||= step.busy !== undefined;
     const isTiming =
-      this.#hasOtherTimeouts ||
+      this.#hasOtherTiming ||
       (!this.#isChanged && (this.#isPaced || this.plan.experiment.omissions.includes('autoSend')));
     const isSame = isSameOutcome(expected, outcome);
     const agreed = isUnneeded ? 'unneeded' : 'same';
@@ -323,8 +343,6 @@ export class Player implements Rerun {
   /** Begins a step, and returns the reason if it does not apply. A call that waits for a message or a broker continues. */
   async #perform(step: ExperimentStep): Promise<Message | undefined> {
     if (this.#lacksRecords(step)) {
-      // The records of an auto-send are not compared.
-      if (step.call === 'producers.startAuto') return undefined;
       this.#hasLackedRecords = true;
       return labMessage('lab.rerun.cutList');
     }

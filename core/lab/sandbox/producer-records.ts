@@ -93,10 +93,11 @@ export async function giveList(
   if (records.length === 0) throw labError('BAD_INPUT', recordMessage('records.none'));
   await prepareTopics(lab, process.settings, records);
   const { lists } = lab.processes;
+  // The new list is compared with the present one, but must also be able to replace a damaged one.
+  await readProducerList(lab, process.settings).catch(() => undefined);
   await lists.add(records, (id) => {
     const formerId = process.settings.list?.id;
     if (formerId) lists.sent.replace({ id: formerId, records: lists.find(formerId) ?? [] }, { id, records });
-    lists.sent.add(id, 0, position);
     assign(lab, process, Math.min(position, records.length), {
       template: undefined,
       list: { id, count: records.length, topics: listRecordTopics(records), ...origin },

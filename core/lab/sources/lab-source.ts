@@ -66,7 +66,11 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
       if (fetcher) return { missing: 'remote' };
       const experiment = lab.recorder.read();
       if (experiment.steps.length === 0) return { missing: 'empty' };
-      return { experiment, readList: (list) => lab.processes.lists.load(list) };
+      return {
+        experiment,
+        readList: async (list) =>
+          (await lab.processes.loadKeptRecords(list)).filter((record) => record !== null),
+      };
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
@@ -152,7 +156,7 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
         originMs: lab.startedAtMs,
       }),
     // A damaged list must not keep the run from being saved.
-    readList: (list) => lab.processes.loadExportedList(list).catch(() => []),
+    readList: (list) => lab.processes.loadKeptRecords(list).catch(() => []),
     run: scope,
     scanLog: createLogScanner(cluster.logs),
     checks: journal.hasAllSince(scope?.afterSeq ?? 0)

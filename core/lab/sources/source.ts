@@ -31,7 +31,7 @@ export interface StoryRequest {
   readonly notes?: readonly Note[] | undefined;
 }
 
-/** A source's experiment with a function that returns each of its lists, or why it has none. A file can lack the end of a list. */
+/** A source's experiment with a function that returns each of its lists, or why it has none. A replaced list can lack its end. */
 export type SourceExperiment =
   | { readonly experiment: Experiment; readList(list: ListSetting): Promise<readonly ListRecord[]> }
   | { readonly missing: MissingReason };

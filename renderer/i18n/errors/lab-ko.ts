@@ -138,7 +138,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rerun.doctor': '원래 실행에서는 진단 화면에서 트랜잭션을 중단했으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.earlierData': '원래 실행의 토픽에는 이전 데이터가 있었으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.cutList':
-    '이번 실행에 필요한 레코드가 전송되지 않은 채 목록에서 삭제되어 파일에 없으므로 결과를 비교할 수 없습니다.',
+    '이번 실행에 필요한 목록의 일부가 전송 전에 수정되거나 삭제되어 남아 있지 않으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.overfull': '임시 실습 환경의 로그가 1 GiB를 넘어 클라이언트를 강제 종료했습니다.',
   'lab.rerun.stalled':
     '원래 실행에서 이 단계가 끝난 시점이 한참 지났는데도 클라이언트가 계속 기다리고 있었습니다.',

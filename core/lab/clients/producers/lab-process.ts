@@ -128,6 +128,7 @@ export class LabProcess implements ProcessListener {
   #fatalException: string | undefined;
   #exit: ProcessExit | null = null;
   #isKillRequested = false;
+  #isHalting = false;
   #isWaiting = false;
   #isMemberBusy = false;
   #ended: Promise<void> = Promise.resolve();
@@ -162,12 +163,17 @@ export class LabProcess implements ProcessListener {
   }
   /** True while it has work that ends without the user: its start, a pause or resume, a call, unacknowledged records, or a poll's records or commit. */
   get isBusy(): boolean {
-    const hasWork = this.#pending.size > 0 || this.#pendingRecords > 0 || this.#isMemberBusy;
+    const hasWork =
+      this.#pending.size > 0 || this.#pendingRecords > 0 || this.#isMemberBusy || this.#isHalting;
     const isPausing = this.#pausedAtMs !== undefined && this.#state !== 'paused' && this.#state !== 'dead';
     return (
       isPausing ||
       (!this.#isWaiting && (this.#state === 'starting' || (this.#state === 'running' && hasWork)))
     );
+  }
+  /** True from the start of `killInTransaction` until the process has exited. */
+  get isHalting(): boolean {
+    return this.#isHalting;
   }
   /** The number of the last record that it generated. */
   get generatedCount(): number {
@@ -477,6 +483,17 @@ export class LabProcess implements ProcessListener {
     // Callers that only clean up do not await the exit.
     exited.catch(() => undefined);
     return exited;
+  }
+
+  /** Kills the process once it has written the records of one more transaction. */
+  async killInTransaction(): Promise<void> {
+    this.#isHalting = true;
+    try {
+      await this.command({ kind: 'haltInTransaction' });
+      await this.kill();
+    } finally {
+      this.#isHalting = false;
+    }
   }
 
   /** Records output of the runtime itself, such as a stack trace. The producer's own lines arrive as reports. */

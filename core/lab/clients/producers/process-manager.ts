@@ -176,8 +176,8 @@ export class ProcessManager {
     this.lists.prune(this.#listIds);
   }
 
-  /** Returns as much of a list as an export may have. @throws {LabError} If its file is missing or damaged. */
-  async loadExportedList(list: ListSetting): Promise<readonly (ListRecord | null)[]> {
+  /** Returns a list without the records that the user has removed unsent. @throws {LabError} If its file is missing or damaged. */
+  async loadKeptRecords(list: ListSetting): Promise<readonly (ListRecord | null)[]> {
     return this.lists.sent.omitRemoved({ id: list.id, records: await this.lists.load(list) }, this.#listIds);
   }
 

@@ -1,4 +1,3 @@
-import { formatListLine } from '#core/lab-api/records/list-setting.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { IdentifiedList } from './producer-messages.ts';
 
@@ -10,8 +9,8 @@ interface Replacement {
 }
 
 /**
- * Follows how far each list has been sent, and which list replaced it. An experiment keeps every list that it sent from, but an export
- * must not have a record that the user removed without sending it.
+ * Follows how far each list has been sent, and which list replaced it. An experiment keeps every list that it sent from, but neither an
+ * export nor another run may have a record that the user removed without sending it.
  */
 export class SentRecords {
   /** How many first records of each list have all been sent, from it or from the lists before it. */
@@ -37,7 +36,7 @@ export class SentRecords {
   /** Notes that a producer's list was replaced by a new one. */
   replace(former: IdentifiedList, next: IdentifiedList): void {
     const differing = former.records.findIndex(
-      (record, index) => formatListLine(record) !== formatListLine(next.records[index] ?? null),
+      (record, index) => !hasSameContents(record, next.records[index]),
     );
     const sharedCount = differing < 0 ? former.records.length : differing;
     this.#replacements.set(former.id, { id: next.id, sharedCount });
@@ -71,4 +70,13 @@ export class SentRecords {
       version = next && { id: next.id, sharedCount: Math.min(version.sharedCount, next.sharedCount) };
     }
   }
+}
+
+/** Ignores the records' destinations, and a key that is only a part of the value, such as a field that the user has chosen. */
+function hasSameContents(a: ListRecord, b: ListRecord | undefined): boolean {
+  const format = ({ key, value, headers }: ListRecord) => {
+    const isInValue = typeof key === 'string' && typeof value === 'string' && value.includes(key);
+    return JSON.stringify([isInValue ? null : key, value, headers]);
+  };
+  return b !== undefined && format(a) === format(b);
 }

@@ -7,6 +7,7 @@ import { labContract } from '#core/lab-api/contract.ts';
 import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experiment.ts';
 import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
 import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { sandboxContract } from '#core/lab-api/sandbox-contract.ts';
 import type { BrokerCount, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
@@ -36,8 +37,14 @@ async function startShop(
     ...settings,
   });
   await lab.think(2_000);
-  await lab.sim.settle(setList(async (name, input) => lab.calls[name](input as never) as never, 'A', ORDERS));
+  await giveOrders(lab, ORDERS);
   return lab;
+}
+
+function giveOrders({ sim, calls }: StepLab, orders: readonly ListRecord[], position = 0): Promise<void> {
+  return sim.settle(
+    setList(async (name, input) => calls[name](input as never) as never, 'A', orders, { position }),
+  );
 }
 
 async function playZombie(lab: StepLab): Promise<void> {
@@ -207,6 +214,68 @@ test('runs an auto-send again without comparing its count, and counts the record
   expect(view).toMatchObject({ omissions: ['autoSend'], end: { verdict: 'same' } });
   expect(view.played[2]?.outcome.records).toContainEqual(expect.objectContaining({ isUncounted: true }));
   expect(view.played.at(-1)?.outcome.records.at(-1)).not.toHaveProperty('isUncounted');
+});
+
+test.each([
+  ['ends', ORDERS.slice(0, 5), ORDERS],
+  ['is cut', ORDERS, ORDERS.toSpliced(5, 1)],
+])('does not blame a change if an auto-send stops where its first list %s', async (_, first, edited) => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  await giveOrders(lab, first);
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_000);
+  await giveOrders(lab, edited, 2);
+  await lab.think(2_000);
+  for (const name of ['killInTransaction', 'restart', 'stopAuto'] as const)
+    await lab.press(`producers.${name}`, A);
+  const editNumber = readSteps(lab).findLastIndex(({ call }) => call === 'producers.setRecords') + 1;
+  for (const [pauseMs, verdict] of [
+    [0, 'same'],
+    [9_000, 'timing'],
+  ] as const) {
+    const { play } = await startRerun(lab.sim, { transactionVersion: 1 });
+    const view = await play((number) => (number === editNumber ? pauseMs : 0));
+    expect(view.end?.verdict, formatPlayed(view)).toBe(verdict);
+  }
+});
+
+test('waits for the kill that ends an auto-send', async () => {
+  const lab = await startShop();
+  const action = { kind: 'delay', delayMs: 300, phase: 'response' } as const;
+  await lab.press('faults.add', { match: { api: 'Produce' }, action, when: { kind: 'always' } });
+  for (const name of ['startAuto', 'killInTransaction', 'restart', 'stopAuto'] as const) {
+    await lab.press(`producers.${name}`, A);
+    await lab.think(2_000);
+  }
+  const view = await (await startRerun(lab.sim, { transactionVersion: 1 })).play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+});
+
+test('does not send a record that was deleted before it was sent', async () => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  for (const name of ['send', 'kill', 'restart', 'send', 'commit'] as const)
+    await lab.press(`producers.${name}`, A);
+  await giveOrders(lab, ORDERS.toSpliced(1, 1), 1);
+  const unticked = readSteps(lab).flatMap(({ call }, index) => (/kill|restart/.test(call) ? index + 1 : []));
+  const { sim, play } = await startRerun(lab.sim, { unticked });
+  expect(findFirst(await play())?.reason?.key).toBe('lab.rerun.cutList');
+  expect(String(await readLogs(sim.lab))).not.toContain('ORD-1002');
+});
+
+test('keeps all of a list of which only the key was chosen', async () => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  await giveOrders(
+    lab,
+    ORDERS.map((order) => ({ ...order, key: null })),
+  );
+  await lab.press('producers.send', A);
+  await giveOrders(
+    lab,
+    ORDERS.map((order, index) => ({ ...order, key: String(1001 + index) })),
+    1,
+  );
+  const { player } = await startRerun(lab.sim);
+  expect([...player.plan.lists.values()].map(({ length }) => length)).toEqual([20, 20]);
 });
 
 test('stops recording at its limit and says so, and begins again after Start afresh', async () => {

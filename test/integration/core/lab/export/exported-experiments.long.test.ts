@@ -165,6 +165,20 @@ describe('an unsent record that was deleted from its list', () => {
     expect(await readText(await driver.export())).not.toContain('PRIVATE');
   });
 
+  test('is not exported if an edit has moved it before the position of another instance', async () => {
+    const { driver, lab, commit, process } = await sendTwice(withPrivate(4));
+    await lab.press('producers.send', { process });
+    await lab.press('producers.startSecondInstance', { process });
+    await lab.think(1000);
+    const shorter = withPrivate(4).toSpliced(2, 2);
+    await setList(driver.call, 'B', shorter, { position: 2 });
+    await setList(driver.call, 'A', shorter.slice(0, -1), { position: 4 });
+    await lab.press('producers.sendTombstone', { process: 'B' });
+    await setList(driver.call, 'B', orders, { position: 2 });
+    await commit('B');
+    await expectToOmit(driver);
+  });
+
   test('is exported without its value if a tombstone had its key', async () => {
     const { driver, lab, add } = await start();
     const process = await add('orders');
