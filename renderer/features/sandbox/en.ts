@@ -76,7 +76,7 @@ export const sandboxEn = {
   'compose.title': 'Records of Producer {process}',
   'compose.kept': 'Kept with this producer and its other instances',
   'compose.unchanged': 'The producer’s records are unchanged.',
-  'compose.heldBack': 'Auto-send is on, so this edit is stored only when you leave the field.',
+  'compose.heldBack': 'Auto-send is on, so what you type is stored only when you leave the field.',
   'compose.listStays': 'The producer keeps its list until you enter another one or choose Pattern.',
   'compose.hasDraft': 'Your last edit has a mistake and is not stored. The records are unchanged.',
   'compose.mode': 'Kind of records',

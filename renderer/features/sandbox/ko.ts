@@ -75,7 +75,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.title': '프로듀서 {process}의 레코드',
   'compose.kept': '이 프로듀서에 저장되며, 같은 ID의 새 프로듀서도 함께 씁니다',
   'compose.unchanged': '프로듀서의 레코드는 바뀌지 않았습니다.',
-  'compose.heldBack': '자동 전송 중이므로 입력란을 벗어나야 수정 내용이 저장됩니다.',
+  'compose.heldBack': '자동 전송 중이므로 입력란을 벗어나야 입력한 내용이 저장됩니다.',
   'compose.listStays': '다른 목록을 입력하거나 패턴을 선택할 때까지 프로듀서의 목록은 그대로 남습니다.',
   'compose.hasDraft': '마지막 수정에 오류가 있어 저장되지 않았습니다. 레코드는 바뀌지 않았습니다.',
   'compose.mode': '레코드 종류',

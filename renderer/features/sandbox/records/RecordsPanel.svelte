@@ -127,10 +127,10 @@
     {/if}
     {#if editor.problem}
       <p role="alert">{format(editor.problem)}<br>{t('compose.unchanged')}</p>
-    {:else if editor.isHeldBack}
-      <p class="note" aria-live="polite">{t('compose.heldBack')}</p>
     {:else if list && editor.mode === 'list' && !isAsking && !editor.isLoading && editor.text.trim() === ''}
       <p class="note" aria-live="polite">{t('compose.listStays')}</p>
+    {:else if editor.isAutoSending}
+      <p class="note">{t('compose.heldBack')}</p>
     {/if}
   </div>
 {/snippet}

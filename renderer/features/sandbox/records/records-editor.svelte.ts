@@ -48,8 +48,6 @@ export class RecordsEditor {
   /** Whether the stored list has yet to arrive. */
   isLoading = $state(false);
   isSaving = $state(false);
-  /** Whether an edit waits for `commit`. */
-  isHeldBack = $state(false);
   readonly #labWindow: LabWindow;
   readonly #unsaved = new Set<'records' | 'count'>();
   #queue: Promise<unknown>;
@@ -75,6 +73,10 @@ export class RecordsEditor {
     return mode === 'list' && this.#unsaved.has('records') ? { text, fileName, choices } : undefined;
   }
 
+  get isAutoSending(): boolean {
+    return this.#labWindow.labStore.autoProducers.some(({ id }) => id === this.processId);
+  }
+
   /** Continues with the `draft` of an earlier editor. */
   resume({ fileName, ...draft }: ListDraft): void {
     this.fileName = fileName;
@@ -87,12 +89,9 @@ export class RecordsEditor {
     Object.assign(this, changes);
     this.#unsaved.add('count' in changes ? 'count' : 'records');
     clearTimeout(this.#timer);
-    const isAuto = this.#labWindow.labStore.autoProducers.some(({ id }) => id === this.processId);
-    const mustWait = isAuto && !('text' in changes && hasOnlyLostLines(this.#storedText, this.text));
-    this.#timer = setTimeout(() => {
-      if (mustWait) this.isHeldBack = true;
-      else void this.commit();
-    }, TYPING_PAUSE_MS);
+    const mustWait =
+      this.isAutoSending && !('text' in changes && hasOnlyLostLines(this.#storedText, this.text));
+    this.#timer = setTimeout(() => mustWait || void this.commit(), TYPING_PAUSE_MS);
   }
 
   /** Applies a choice, and stores it at once. */
@@ -131,7 +130,6 @@ export class RecordsEditor {
   save(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.isHeldBack = false;
     const saved = this.#queue.then(() => this.#store());
     this.#queue = saved.catch(() => undefined);
     return saved;
