@@ -8,12 +8,16 @@ import type { RerunPlan } from './rerun.ts';
 /** Returns true if a step needs records that its list had in the original, but that the plan lacks. `actor` is the client that it names. */
 export function lacksRecords(
   { processes }: Lab,
-  { lists, experiment }: RerunPlan,
+  { lists, experiment, changes }: RerunPlan,
   step: ExperimentStep,
   actor: LabProcess | undefined,
 ): boolean {
   const given = findStepList(step);
-  if (given) return lists.get(given.id)?.length === 0;
+  const isEditUnticked = changes.unticked.some(
+    (number) => experiment.steps[number - 1]?.call === 'producers.setRecords',
+  );
+  // Nothing was sent from an empty list, so it is missed only if the edit that replaced it is left out.
+  if (given) return isEditUnticked && lists.get(given.id)?.length === 0;
   if (!/^producers\.(send|killInTransaction|startAuto)$/.test(step.call) || actor?.state !== 'running')
     return false;
   const records = processes.lists.find(actor.settings.list?.id ?? '');

@@ -135,9 +135,11 @@ function performOnClient(stage: Stage, action: StepAction): unknown {
   if (call !== 'producers.setRecords' || input.records === undefined || 'template' in input.records)
     return handler(own);
   const { list, position } = input.records;
+  const records = stage.lists.get(list.id) ?? [];
+  if (records.length === 0) return handler({ ...own, records: undefined });
   return lab.recorder.record({ ...intent, listPosition: position }, async () => {
     await setRecords(lab, { process: client.id, count: input.count, perSecond: input.perSecond });
-    await giveList(lab, client, stage.lists.get(list.id) ?? [], {
+    await giveList(lab, client, records, {
       name: list.name,
       reading: list.reading,
       position,
@@ -175,7 +177,7 @@ function restoreClient(
 ) {
   const { recorder, processes } = stage.lab;
   const records = stored.list && stage.lists.get(stored.list.id);
-  const list = stored.list && records && { ...stored.list, count: records.length };
+  const list = stored.list && records?.length ? { ...stored.list, count: records.length } : undefined;
   const settings = toSettings(stage, letter, { ...stored, list });
   return recorder.record({ action: { call: 'clients.restore', input: { settings, listPosition } } }, () =>
     processes.addStopped({ settings, listPosition, ...(records && { records }) }),

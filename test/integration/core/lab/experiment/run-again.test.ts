@@ -262,6 +262,20 @@ test('does not send a record that was deleted before it was sent', async () => {
   expect(String(await readLogs(sim.lab))).not.toContain('ORD-1002');
 });
 
+test('repeats a run that replaced a list unsent, unless the replacement is unticked', async () => {
+  const lab = await startShop();
+  await lab.press('topics.create', { topic: 'shop.refunds', partitions: 1 });
+  await giveOrders(lab, ORDERS.slice(1));
+  await lab.press('producers.send', A);
+  for (const [unticked, verdict] of [
+    [[], 'same'],
+    [[4], 'incomplete'],
+  ] as const) {
+    const view = await (await startRerun(lab.sim, { unticked })).play();
+    expect(view.end?.verdict, formatPlayed(view)).toBe(verdict);
+  }
+});
+
 test('keeps all of a list of which only the key was chosen', async () => {
   const lab = await startShop({ recordsPerTransaction: 1 });
   await giveOrders(

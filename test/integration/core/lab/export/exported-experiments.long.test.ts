@@ -238,7 +238,23 @@ describe('an unsent record that was deleted from its list', () => {
     for (const [name, bytes] of await readEntries(path))
       if (!name.startsWith('records/')) for (const [key] of String(bytes).matchAll(/ORD-\d+/g)) keys.add(key);
     for (const [key] of (await readText(path)).matchAll(/ORD-\d+/g)) expect(keys).toContain(key);
+    const own = await (await startRerun(driver.sim)).play();
+    expect(own.end?.verdict, formatPlayed(own)).toBe('same');
     await expectToRepeat(driver, path);
+  });
+
+  test('does not keep the own run of a restored producer from repeating', async () => {
+    const { driver, add } = await start();
+    const process = await add('orders');
+    await setList(driver.call, process, withPrivate(0));
+    await driver.relaunch();
+    const lab = new StepLab(driver.sim);
+    await lab.press('producers.restart', { process });
+    await setList(driver.call, process, orders);
+    await lab.press('producers.send', { process });
+    const view = await (await startRerun(driver.sim)).play();
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    await expectToOmit(driver);
   });
 
   test.each([
