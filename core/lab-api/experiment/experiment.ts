@@ -75,6 +75,8 @@ const stepFields = {
   /** Set if it launches a producer. */
   numbering: v.optional(numbering),
   outcome: OUTCOME,
+  /** The clients whose last auto-send had reached the end of its list before the step began. */
+  finishedAuto: v.optional(list(letter)),
   /** The messages that waited at its end. */
   waiting: list(messageRef),
   /** The brokers that were missing from an ISR at its end. */

@@ -19,6 +19,7 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
+import { hasMetOtherEnd, isEndingEarly, isStillSending } from './auto-send-pace.ts';
 import { lacksRecords } from './cut-lists.ts';
 import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
@@ -73,7 +74,7 @@ export class Player implements Rerun {
   #isAside = false;
   /** True once a step was unsettled in the original, so that a difference can come from the pace of the steps. */
   #isPaced = false;
-  /** True once time alone has done something that it did not do in the original: a timeout, an ISR change, or the end of an auto-send. */
+  /** True once time alone has done something that it did not do in the original: a timeout, an ISR change, or the progress of an auto-send. */
   #hasOtherTiming = false;
   #hasStalled = false;
   #isOverfull = false;
@@ -102,8 +103,10 @@ export class Player implements Rerun {
       onOutcome: (change) => this.#onOutcome(change),
     };
     lab.scope.add(
-      lab.bus.subscribe(({ type, data }) => {
-        if (type === 'process.counted') this.#checkAutoSend(data.process);
+      lab.bus.subscribe(({ type }) => {
+        if (type !== 'process.counted') return;
+        const later = plan.steps.slice(this.#played.length + Number(this.#playing !== undefined));
+        this.#hasOtherTiming ||= isEndingEarly(this.#clients, later);
       }),
     );
     lab.scope.add(repeat(lab.clock, LOG_LIMIT.checkMs, () => this.#limitLogs()));
@@ -163,20 +166,6 @@ export class Player implements Rerun {
     for (const client of this.#lab.processes.all()) void client.kill();
   }
 
-  /** An auto-send stops at the end of its list, which it reaches sooner than in the original if the steps are played more slowly. */
-  #checkAutoSend(processId: string): void {
-    const [letter, client] = [...this.#clients].find(([, { id }]) => id === processId) ?? [];
-    if (
-      !client?.settings.transactionsPerSecond ||
-      client.listPosition < (client.settings.list?.count ?? Infinity)
-    )
-      return;
-    const later = this.plan.steps.slice(this.#played.length + Number(this.#playing !== undefined));
-    this.#hasOtherTiming ||= later.some(({ step }) =>
-      step.outcome.records.some((row) => row.process === letter && row.isUncounted),
-    );
-  }
-
   #run(play: () => Promise<void>): void {
     const { bus, clock, history, stateReporter } = this.#lab;
     // A step that the user or a timer has begun arrives during an event, which must reach its other subscribers first.
@@ -218,6 +207,7 @@ export class Player implements Rerun {
       this.#isAside = false;
       this.#latest = NO_OUTCOME;
       this.#hasLackedRecords ||= this.#lacksRecords(next.step);
+      this.#hasOtherTiming ||= isStillSending(this.#clients, next.step);
       this.#run(() => this.#play(begun));
     } else if (step.origin === 'timer') {
       this.#newTimeout ??= { number: next.number, step };
@@ -260,7 +250,14 @@ export class Player implements Rerun {
     let reason: Message | undefined;
     if (begun === undefined) {
       this.#isAside = false;
+      if (isStillSending(this.#clients, step))
+        await this.#waitUntil(
+          (isQuiet) => isQuiet && !isStillSending(this.#clients, step),
+          true,
+          () => false,
+        );
       await this.#waitUntil(() => this.#applies(step), true);
+      this.#hasOtherTiming ||= isStillSending(this.#clients, step);
       this.#latest = NO_OUTCOME;
       if (this.#isActive) reason = await this.#perform(step);
     } else this.#adopt(step, await Promise.race([begun, this.#whenStarted(step)]));
@@ -287,9 +284,9 @@ export class Player implements Rerun {
     const [expected, outcome] = [this.#expected, this.#observed];
     const isLast = this.#played.length === this.plan.steps.length - 1;
     this.#isPaced ||= step.busy !== undefined;
-    const isTiming =
-      this.#hasOtherTiming ||
-      (!this.#isChanged && (this.#isPaced || this.plan.experiment.omissions.includes('autoSend')));
+    const hasAutoSend = this.plan.experiment.omissions.includes('autoSend');
+    this.#hasOtherTiming ||= hasAutoSend && hasMetOtherEnd(this.#clients, step, this.#latest);
+    const isTiming = this.#hasOtherTiming || (!this.#isChanged && (this.#isPaced || hasAutoSend));
     const isSame = isSameOutcome(expected, outcome);
     const agreed = isUnneeded ? 'unneeded' : 'same';
     if (reason === undefined && step.busy && !isLast && !isSame)

@@ -202,6 +202,13 @@ export class Recorder {
     const step = this.#createStep(action, dateTopics(cluster, listTopicNames(action, actors)));
     const launched = findLaunched(action, actors[0]?.settings);
     if (launched) step.numbering = processes.recordNumbers.describe(launched);
+    const finished = processes
+      .all()
+      .filter(
+        ({ id, hasFinishedAuto, settings }) =>
+          hasFinishedAuto && settings.transactionsPerSecond === 0 && this.tracker.clients.has(id),
+      );
+    if (finished.length > 0) step.finishedAuto = finished.map(({ label }) => label);
     this.#followAutoSend(action, processIds);
     this.#skipping = /skipToTimeout|expireSession/.test(action.call) ? processIds : [];
     // Only a client of an earlier visit or of a log snapshot has no step, and those are stopped.

@@ -221,6 +221,7 @@ class StepSelector {
       input: narrowInput(traced, has, (topic) => topics.some(({ name }) => name === topic)),
       topics,
       started: step.started.filter(has),
+      finishedAuto: step.finishedAuto?.filter(has),
       waiting: step.waiting.filter(isOwn),
       // An empty list stands for a command that had not returned.
       busy: step.busy?.length === 0 || step.busy?.some(has) ? step.busy.filter(has) : undefined,

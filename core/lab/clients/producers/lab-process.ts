@@ -101,6 +101,8 @@ export class LabProcess implements ProcessListener {
   pausedOsState: string | null = null;
   /** Where a restart continues its list. Its other instances share it. */
   listCheckpoint = new Checkpoint();
+  /** True if its last auto-send stopped at the end of its list. */
+  hasFinishedAuto = false;
   readonly #options: LabProcessOptions;
   /** The commands that await a response, by command ID. */
   readonly #pending = new Map<
@@ -129,6 +131,7 @@ export class LabProcess implements ProcessListener {
   #exit: ProcessExit | null = null;
   #isKillRequested = false;
   #isHalting = false;
+  #isAutoHeld = false;
   #isWaiting = false;
   #isMemberBusy = false;
   #ended: Promise<void> = Promise.resolve();
@@ -300,6 +303,7 @@ export class LabProcess implements ProcessListener {
     this.#publishSettings({ isLaunch: false });
     this.command({ kind: 'setAuto', auto: this.settings }).catch(() => undefined);
     const rate = changes.transactionsPerSecond;
+    if (rate) this.hasFinishedAuto = false;
     if (rate !== undefined) this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
   }
 
@@ -333,8 +337,9 @@ export class LabProcess implements ProcessListener {
   /** A list never repeats by itself, because a repeat would look like a duplicate. */
   #stopAutoAtEnd(): void {
     const { list, transactionsPerSecond } = this.settings;
-    if (list && this.#listPosition >= list.count && transactionsPerSecond > 0)
-      this.setAuto({ transactionsPerSecond: 0 });
+    if (!list || this.#listPosition < list.count || transactionsPerSecond === 0) return;
+    this.hasFinishedAuto = true;
+    this.setAuto({ transactionsPerSecond: 0 });
   }
 
   /** Records that DeleteRecords was applied to a topic, and so possibly to the records of its pattern or list. */
@@ -422,6 +427,10 @@ export class LabProcess implements ProcessListener {
 
   /** Pauses the process. Returns the state letter that the OS reports, or null if unavailable. */
   async pause(): Promise<string | null> {
+    // On resuming, an overdue timer runs before the commands that have waited, and would send a record that an edit has removed.
+    this.#isAutoHeld =
+      this.#state === 'running' && this.settings.transactionsPerSecond > 0 && !this.settings.consumer;
+    if (this.#isAutoHeld) await this.#waitFor(this.#holdAuto(true));
     this.#stateBeforePause = this.#state;
     this.#pausedAtMs = this.#options.clock.monotonicMs();
     const stopped = new Promise<void>((resolve) => {
@@ -445,8 +454,13 @@ export class LabProcess implements ProcessListener {
     });
     // Update the state before signalling, because the process may report a state change immediately.
     this.#transitionTo(this.#stateBeforePause);
+    if (this.#isAutoHeld) void this.#holdAuto(false);
     await launched.resume();
     await this.#waitFor(resumed);
+  }
+
+  async #holdAuto(isHeld: boolean): Promise<void> {
+    await this.command({ kind: 'holdAuto', isHeld }).catch(() => undefined);
   }
 
   /** Prints the length of the pause, which is unknown if another program sent the signals. */

@@ -95,6 +95,8 @@ export type ProducerCommand =
       readonly list?: IdentifiedList | undefined;
     }
   | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }
+  /** Suspends or continues auto mode at once, ahead of queued commands. */
+  | { readonly kind: 'holdAuto'; readonly id: number; readonly isHeld: boolean }
   /** Writes the records of one more auto-mode transaction, leaves it open and stops auto mode. */
   | { readonly kind: 'haltInTransaction'; readonly id: number }
   /** Makes a consumer or processor discard its positions, because its input topic was deleted. */

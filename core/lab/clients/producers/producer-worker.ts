@@ -89,6 +89,8 @@ export class ProducerWorker {
   #isCountReportDue = false;
   #auto: AutoSettings = { transactionsPerSecond: 0, recordsPerTransaction: 1 };
   #stopAuto: Cancel = () => undefined;
+  /** Set while auto mode is held. */
+  #autoHold: { hasMissedTick: boolean } | undefined;
   #state: ProducerStateNotice | undefined;
   #lastStateKey = '';
   /** Whether `initTransactions()` has returned, which selects the transaction version. */
@@ -105,7 +107,7 @@ export class ProducerWorker {
 
   receive(command: ProducerCommand | ClockCommand): void {
     if (command.kind === 'clock') this.#setClock(command);
-    else if (command.kind === 'flush') void this.#handleCommand(command);
+    else if (command.kind === 'flush' || command.kind === 'holdAuto') void this.#handleCommand(command);
     else this.#enqueue(() => this.#handleCommand(command));
   }
 
@@ -212,6 +214,8 @@ export class ProducerWorker {
         return;
       case 'setAuto':
         return this.#setAuto(command.auto);
+      case 'holdAuto':
+        return this.#holdAuto(command.isHeld);
       case 'haltInTransaction':
         await this.#sendAutoRecords();
         await this.#requireProducer().flush();
@@ -472,12 +476,21 @@ export class ProducerWorker {
     this.#stopAuto();
     this.#auto = auto;
     if (auto.transactionsPerSecond <= 0) return;
-    this.#stopAuto = repeat(this.#producerClock, 1000 / auto.transactionsPerSecond, () => {
-      // Skip the tick while busy, so that transactions do not queue up when the broker is slower than the rate.
-      if (this.#queuedCommandCount > 0 || this.#pendingRecords >= PENDING_RECORDS_MAX) return;
-      if (auto.list && this.#listPosition >= this.#list.records.length) return;
-      this.#enqueue(() => this.#runAutoTransaction());
-    });
+    this.#stopAuto = repeat(this.#producerClock, 1000 / auto.transactionsPerSecond, () => this.#tickAuto());
+  }
+
+  #tickAuto(): void {
+    if (this.#autoHold) this.#autoHold.hasMissedTick = true;
+    // Skip the tick while busy, so that transactions do not queue up when the broker is slower than the rate.
+    if (this.#autoHold || this.#queuedCommandCount > 0 || this.#pendingRecords >= PENDING_RECORDS_MAX) return;
+    if (this.#auto.list && this.#listPosition >= this.#list.records.length) return;
+    this.#enqueue(() => this.#runAutoTransaction());
+  }
+
+  #holdAuto(isHeld: boolean): void {
+    const isDue = this.#autoHold?.hasMissedTick && this.#auto.transactionsPerSecond > 0;
+    this.#autoHold = isHeld ? { hasMissedTick: false } : undefined;
+    if (isDue) this.#tickAuto();
   }
 
   async #sendAutoRecords(): Promise<void> {

@@ -3,6 +3,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
 import { createDiskError } from '#core/base/disk-error.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { startLab } from '#core/host/start-lab.ts';
@@ -121,6 +122,28 @@ async function findMarks(path: string): Promise<string[]> {
   const text = String(Buffer.concat([...(await readEntries(path)).values()]));
   return [...new Set(text.match(/MARK-[a-z]+/g))].sort();
 }
+
+test('does not send a record that was deleted while its auto-send was paused', async () => {
+  const { running, call, waitUntilReady } = await connect(createFolder());
+  const orders = Array.from({ length: 2000 }, (_, n) => ({ key: `ORD-${n}`, value: 'paid', headers: [] }));
+  await call('producers.start', { ...SHOP, transactionalId: null });
+  await waitUntilReady('A');
+  await setList(call, 'A', orders);
+  await call('producers.setRecords', { ...A, perSecond: 5 });
+  await call('producers.startAuto', A);
+  const producer = running.lab.processes.get('A');
+  await vi.waitUntil(() => producer.listPosition > 0 && !producer.isBusy, WAIT);
+  await call('producers.pause', A);
+  const position = producer.listPosition;
+  const edited = orders.toSpliced(position, 1).slice(0, position + 2);
+  await setList(call, 'A', edited, { position });
+  // The next send must be overdue.
+  await sleep(running.lab.clock, 250);
+  await call('producers.resume', A);
+  await vi.waitUntil(() => producer.settings.transactionsPerSecond === 0 && !producer.isBusy, WAIT);
+  const sent = await readCommitted(running.lab, 'payments');
+  expect(sent.map(({ key }) => String(key)).sort()).toEqual(edited.map(({ key }) => key).sort());
+});
 
 test('has the right next order after a second instance, a restart and in another lab', async () => {
   const folder = createFolder();

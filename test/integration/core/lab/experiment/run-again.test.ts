@@ -239,6 +239,28 @@ test.each([
   }
 });
 
+test('waits for an auto-send that finished its list, and counts the records after it', async () => {
+  const lab = await startShop({ recordsPerTransaction: 3 });
+  await lab.press('producers.startAuto', A);
+  await lab.think(9_000);
+  for (const name of ['rewindList', 'send', 'commit', 'send', 'abort'] as const)
+    await lab.press(`producers.${name}`, A);
+  const settings = [{ ...A, key: 'linger.ms', value: '6' }];
+  const { sim, play } = await startRerun(lab.sim, { settings });
+  const view = await play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(await readLogs(sim.lab)).toHaveLength((await readLogs(lab.sim.lab)).length);
+});
+
+test('does not blame a change if an auto-send has left more of its list for Send', async () => {
+  const lab = await startShop({ recordsPerTransaction: 6 });
+  await lab.press('producers.startAuto', A);
+  await lab.think(3_000);
+  for (const name of ['stopAuto', 'send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  const view = await (await startRerun(lab.sim, { transactionVersion: 1 })).play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('timing');
+});
+
 test('waits for the kill that ends an auto-send', async () => {
   const lab = await startShop();
   const action = { kind: 'delay', delayMs: 300, phase: 'response' } as const;

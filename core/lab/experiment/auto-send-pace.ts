@@ -1,0 +1,47 @@
+/** How far an auto-send gets in its list depends on the pace of the steps. These checks find where two runs have parted for that reason. */
+import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
+import type { LabProcess } from '../clients/producers/lab-process.ts';
+
+type Clients = ReadonlyMap<string, LabProcess>;
+
+const isAtEnd = ({ listPosition, settings }: LabProcess) =>
+  listPosition >= (settings.list?.count ?? Infinity);
+
+/** Returns true if an auto-send is about to stop at the end of its list, although it went on in one of the original's later steps. */
+export function isEndingEarly(
+  clients: Clients,
+  later: readonly { readonly step: ExperimentStep }[],
+): boolean {
+  return [...clients].some(
+    ([letter, client]) =>
+      client.settings.transactionsPerSecond > 0 &&
+      isAtEnd(client) &&
+      later.some(({ step }) => step.outcome.records.some((row) => row.process === letter && row.isUncounted)),
+  );
+}
+
+/** Returns true while an auto-send runs that had finished its list before this step in the original. */
+export function isStillSending(clients: Clients, { finishedAuto = [] }: ExperimentStep): boolean {
+  return finishedAuto.some((letter) => {
+    const client = clients.get(letter);
+    return client?.state === 'running' && client.settings.transactionsPerSecond > 0;
+  });
+}
+
+/** Returns true if a Send stored another number of records than in the original, and met the end of its list in one of the runs. */
+export function hasMetOtherEnd(
+  clients: Clients,
+  { call, input, outcome }: ExperimentStep,
+  observed: Outcome,
+): boolean {
+  if (call !== 'producers.send' && call !== 'producers.killInTransaction') return false;
+  const client = clients.get(input.process);
+  if (client?.settings.list === undefined || outcome.errors.length + observed.errors.length > 0) return false;
+  const count = ({ records }: Outcome) =>
+    records.reduce(
+      (sum, row) => sum + (row.process === input.process && !row.isUncounted ? row.count : 0),
+      0,
+    );
+  const [was, is] = [count(outcome), count(observed)];
+  return is < was ? isAtEnd(client) : is > was && was > 0;
+}
