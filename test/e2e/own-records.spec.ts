@@ -1,4 +1,4 @@
-import { expect, type Locator } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
@@ -17,6 +17,18 @@ async function paste(field: Locator, text: string): Promise<void> {
     clipboardData.setData('text/plain', data);
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, text);
+}
+
+/** Adds producer A, and opens its editor on an empty list. */
+async function openListEditor(page: Page, url: string) {
+  const ui = new LabPage(page);
+  await ui.open(url);
+  await ui.openSandbox();
+  const a = await ui.addProducer();
+  const { editor } = a;
+  await a.nextRecord.click();
+  await editor.getByRole('radio', { name: 'List' }).click();
+  return { ui, a, editor, text: editor.getByLabel('Text of the list'), count: editor.getByRole('status') };
 }
 
 test('a pasted list gives the right next order after a second instance, a reload and an edit', {
@@ -82,14 +94,7 @@ test('a paste replaces the selected part of a list that has Windows line ends', 
   page,
   lab,
 }) => {
-  const ui = new LabPage(page);
-  await ui.open(lab.url);
-  await ui.openSandbox();
-  const { editor, nextRecord } = await ui.addProducer();
-  await nextRecord.click();
-  await editor.getByRole('radio', { name: 'List' }).click();
-  const text = editor.getByLabel('Text of the list');
-  const count = editor.getByRole('status');
+  const { text, count } = await openListEditor(page, lab.url);
   await paste(text, ORDERS.join('\r\n'));
   await expect(count).toHaveText('20 records');
   await text.selectText();
@@ -106,14 +111,8 @@ test('a list with a mistake is still in the editor after it was closed', { tag: 
   page,
   lab,
 }) => {
-  const ui = new LabPage(page);
-  await ui.open(lab.url);
-  await ui.openSandbox();
-  const a = await ui.addProducer();
-  const { editor, nextRecord } = a;
-  await nextRecord.click();
-  await editor.getByRole('radio', { name: 'List' }).click();
-  const text = editor.getByLabel('Text of the list');
+  const { ui, a, editor, text } = await openListEditor(page, lab.url);
+  const { nextRecord } = a;
   const list = ORDERS.slice(0, 3).join('\n');
   await text.fill(list);
   await expect(editor.getByRole('status')).toHaveText('3 records');
@@ -150,17 +149,10 @@ test('a list with a mistake is still in the editor after it was closed', { tag: 
   await expect(text).toHaveValue(ORDERS.join('\n'));
 });
 
-test('during an auto-send, a deletion applies at once, and the editor says that typing waits', {
+test('during an auto-send, stores a deletion at once and other edits on blur', {
   tag: '@long',
 }, async ({ page, lab }) => {
-  const ui = new LabPage(page);
-  await ui.open(lab.url);
-  await ui.openSandbox();
-  const { editor, nextRecord } = await ui.addProducer();
-  await nextRecord.click();
-  await editor.getByRole('radio', { name: 'List' }).click();
-  const text = editor.getByLabel('Text of the list');
-  const count = editor.getByRole('status');
+  const { ui, editor, text, count } = await openListEditor(page, lab.url);
   const orders = Array.from({ length: 500 }, (_, index) => `{"orderId":"ORD-${index}"}`);
   await paste(text, orders.join('\r\n'));
   await expect(count).toHaveText('500 records');

@@ -4,9 +4,6 @@ import type { LabProcess } from '../clients/producers/lab-process.ts';
 
 type Clients = ReadonlyMap<string, LabProcess>;
 
-const isAtEnd = ({ listPosition, settings }: LabProcess) =>
-  listPosition >= (settings.list?.count ?? Infinity);
-
 /** Returns true if an auto-send is about to stop at the end of its list, although it went on in one of the original's later steps. */
 export function isEndingEarly(
   clients: Clients,
@@ -15,7 +12,7 @@ export function isEndingEarly(
   return [...clients].some(
     ([letter, client]) =>
       client.settings.transactionsPerSecond > 0 &&
-      isAtEnd(client) &&
+      client.isAtListEnd &&
       later.some(({ step }) => step.outcome.records.some((row) => row.process === letter && row.isUncounted)),
   );
 }
@@ -43,5 +40,5 @@ export function hasMetOtherEnd(
       0,
     );
   const [was, is] = [count(outcome), count(observed)];
-  return is < was ? isAtEnd(client) : is > was && was > 0;
+  return is < was ? client.isAtListEnd : is > was && was > 0;
 }

@@ -13,11 +13,12 @@ export function lacksRecords(
   actor: LabProcess | undefined,
 ): boolean {
   const given = findStepList(step);
-  const isEditUnticked = changes.unticked.some(
-    (number) => experiment.steps[number - 1]?.call === 'producers.setRecords',
-  );
   // Nothing was sent from an empty list, so it is missed only if the edit that replaced it is left out.
-  if (given) return isEditUnticked && lists.get(given.id)?.length === 0;
+  if (given)
+    return (
+      lists.get(given.id)?.length === 0 &&
+      changes.unticked.some((number) => experiment.steps[number - 1]?.call === 'producers.setRecords')
+    );
   if (!/^producers\.(send|killInTransaction|startAuto)$/.test(step.call) || actor?.state !== 'running')
     return false;
   const records = processes.lists.find(actor.settings.list?.id ?? '');

@@ -48,7 +48,11 @@ export async function planRerun(
   });
   const lists = new Map<string, readonly ListRecord[]>();
   for (const list of steps.flatMap(({ step }) => findStepList(step) ?? []))
-    if (!lists.has(list.id)) lists.set(list.id, await found.readList(list));
+    if (!lists.has(list.id))
+      lists.set(
+        list.id,
+        (await found.readList(list)).filter((record) => record !== null),
+      );
   const versions = [
     experiment,
     ...experiment.steps.flatMap(({ call, input }) => (call === 'lab.setTransactionVersion' ? input : [])),

@@ -93,7 +93,7 @@ export async function giveList(
   if (records.length === 0) throw labError('BAD_INPUT', recordMessage('records.none'));
   await prepareTopics(lab, process.settings, records);
   const { lists } = lab.processes;
-  // The new list is compared with the present one, but must also be able to replace a damaged one.
+  // Load the current list to compare it with the new one. A corrupt list can still be replaced.
   await readProducerList(lab, process.settings).catch(() => undefined);
   await lists.add(records, (id) => {
     const formerId = process.settings.list?.id;

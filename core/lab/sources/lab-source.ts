@@ -66,11 +66,7 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
       if (fetcher) return { missing: 'remote' };
       const experiment = lab.recorder.read();
       if (experiment.steps.length === 0) return { missing: 'empty' };
-      return {
-        experiment,
-        readList: async (list) =>
-          (await lab.processes.loadKeptRecords(list)).filter((record) => record !== null),
-      };
+      return { experiment, readList: (list) => lab.processes.loadKeptRecords(list) };
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),

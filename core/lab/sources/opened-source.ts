@@ -71,10 +71,7 @@ export async function createOpenedSource(
     async readExperiment(task) {
       const loaded = (await opened.archive?.readExperiment(task)) ?? { missing: 'empty' };
       if ('missing' in loaded) return loaded;
-      return {
-        experiment: loaded.experiment,
-        readList: async ({ id }) => loaded.lists.get(id)?.filter((record) => record !== null) ?? [],
-      };
+      return { experiment: loaded.experiment, readList: async ({ id }) => loaded.lists.get(id) ?? [] };
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) =>

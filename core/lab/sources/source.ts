@@ -31,9 +31,9 @@ export interface StoryRequest {
   readonly notes?: readonly Note[] | undefined;
 }
 
-/** A source's experiment with a function that returns each of its lists, or why it has none. A replaced list can lack its end. */
+/** A source's experiment with a function that returns each of its lists, or why it has none. A replaced list can end in nulls. */
 export type SourceExperiment =
-  | { readonly experiment: Experiment; readList(list: ListSetting): Promise<readonly ListRecord[]> }
+  | { readonly experiment: Experiment; readList(list: ListSetting): Promise<readonly (ListRecord | null)[]> }
   | { readonly missing: MissingReason };
 
 /**

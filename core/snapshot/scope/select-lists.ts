@@ -6,7 +6,7 @@ import { LIST_ID, type ListSetting } from '#core/lab-api/records/list-setting.ts
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { RecordTopic } from '#core/lab-api/views/lab-views.ts';
 import type { ExportedList } from '../archive/list-file.ts';
-import { type LoadedExperiment, loadLists } from '../archive/stored-experiment.ts';
+import { loadLists } from '../archive/stored-experiment.ts';
 import { isInTimeRange } from '../archive/timeline.ts';
 import type { SnapshotHistory } from '../archive/write-archive.ts';
 import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts';
@@ -44,12 +44,14 @@ export async function selectSandbox(
   scope: NameScope | null | undefined,
 ) {
   const experiment = await loadLists(selectExperiment(view, selected, history, scope), readList);
-  return { experiment, lists: selectLists({ readList, experiment, omittedLogs }, selected, history, scope) };
+  const used = 'lists' in experiment ? experiment.lists : new Map<string, never>();
+  return { experiment, lists: selectLists({ readList, used, omittedLogs }, selected, history, scope) };
 }
 
 interface ListSource {
   readonly readList: ReadList;
-  readonly experiment: LoadedExperiment;
+  /** The experiment's lists by ID. */
+  readonly used: ReadonlyMap<string, ExportedList['records']>;
   readonly omittedLogs: readonly string[];
 }
 
@@ -58,19 +60,19 @@ interface ListSource {
  * it can have gone to is exported with its log, and has lost nothing to DeleteRecords since. Nothing records where each one was stored.
  */
 async function* selectLists(
-  { readList, experiment, omittedLogs }: ListSource,
+  { readList, used, omittedLogs }: ListSource,
   { selection, choice }: ResolvedSelection,
   history: SnapshotHistory | null,
   scope: NameScope | null | undefined,
 ): AsyncGenerator<ExportedList & { readonly unsentCount: number }, void> {
   if (history === null || !hasPart(selection, 'logs') || !hasPart(selection, 'timeline')) return;
-  const isExported = (used: RecordTopic, seq: number): boolean => {
-    const topic = choice.find(used.name, { atMs: used.createdAtMs });
+  const isExported = (named: RecordTopic, seq: number): boolean => {
+    const topic = choice.find(named.name, { atMs: named.createdAtMs });
     return (
       topic !== undefined &&
       choice.selected.includes(topic) &&
       topic.deletedSeq === undefined &&
-      !(isDeletedSince(history, used, seq) || omittedLogs.includes(used.name))
+      !(isDeletedSince(history, named, seq) || omittedLogs.includes(named.name))
     );
   };
   const isInScope = ({ configured: { data } }: Holder) =>
@@ -82,10 +84,9 @@ async function* selectLists(
     const sentCount = positions.length > 0 ? Math.max(...positions) : records.length;
     return { id, records, unsentCount: records.slice(sentCount).filter(Boolean).length };
   };
-  const loaded = 'missing' in experiment ? undefined : experiment;
-  for (const [id, records] of loaded?.lists ?? []) yield toExported(id, records);
+  for (const [id, records] of used) yield toExported(id, records);
   for (const [id, holders] of groupBy(present, ({ list }) => list.id)) {
-    if (loaded?.lists.has(id)) continue;
+    if (used.has(id)) continue;
     const { list } = holders.find(isInScope) ?? {};
     // The key is the topic that a record names, if any.
     const isAllowed = new Map<string | undefined, boolean>();

@@ -186,6 +186,9 @@ export class LabProcess implements ProcessListener {
   get listPosition(): number {
     return this.#listPosition;
   }
+  get isAtListEnd(): boolean {
+    return this.#listPosition >= (this.settings.list?.count ?? Infinity);
+  }
   get osPid(): number | null {
     return this.#launched?.osPid ?? null;
   }
@@ -336,8 +339,7 @@ export class LabProcess implements ProcessListener {
 
   /** A list never repeats by itself, because a repeat would look like a duplicate. */
   #stopAutoAtEnd(): void {
-    const { list, transactionsPerSecond } = this.settings;
-    if (!list || this.#listPosition < list.count || transactionsPerSecond === 0) return;
+    if (!this.isAtListEnd || this.settings.transactionsPerSecond === 0) return;
     this.hasFinishedAuto = true;
     this.setAuto({ transactionsPerSecond: 0 });
   }

@@ -176,7 +176,7 @@ export class ProcessManager {
     this.lists.prune(this.#listIds);
   }
 
-  /** Returns a list without the records that the user has removed unsent. @throws {LabError} If its file is missing or damaged. */
+  /** Returns a list as `SentRecords.omitRemoved` cuts it. @throws {LabError} If its file is missing or corrupt. */
   async loadKeptRecords(list: ListSetting): Promise<readonly (ListRecord | null)[]> {
     return this.lists.sent.omitRemoved({ id: list.id, records: await this.lists.load(list) }, this.#listIds);
   }
