@@ -11,6 +11,7 @@ import { findLaunched, findStepList } from '#core/lab-api/experiment/experiment-
 import { addOutcomes, isSameOutcome, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import type { StepAction, StepCall, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import { LIST_TOPICS_MAX } from '#core/lab-api/records/list-setting.ts';
 import type { ProcessView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { toLabelIndex } from '../clients/producers/process-manager.ts';
@@ -19,7 +20,9 @@ import type { LabContext } from '../runs/lab-context.ts';
 import type { ClusterTopic } from '../sources/cluster.ts';
 import { listBusyClients, listOutOfSync, listWaiting } from './lab-condition.ts';
 import { type OutcomeListener, OutcomeTracker } from './outcome-tracker.ts';
-import { dateTopics, listTopicNames, toCreation } from './step-topics.ts';
+import { dateTopics, listTopicNames, mergeTopics, toCreation } from './step-topics.ts';
+
+type OwnRecords = StepInput<'producers.setRecords'>['records'];
 
 /** A command that is about to run. */
 export interface Intent {
@@ -317,7 +320,7 @@ export class Recorder {
     if (step.call === 'sandbox.load') step.input = withGivenNames(step.input, created, started);
     const dated = step.topics.filter(({ name }) => !created.some((each) => each.name === name));
     const added = dateTopics(cluster, listTopicNames(step, clients), created);
-    step.topics = [...dated, ...added.filter(({ name }) => !dated.some((each) => each.name === name))];
+    step.topics = mergeTopics(dated, added);
     this.#setUpTopics(step);
     const held = findStepList(step);
     if (held) processes.lists.heldIds.add(held.id);
@@ -340,15 +343,12 @@ export class Recorder {
       perSecond = previous.input.perSecond,
     } = step.input;
     const isReplaced = records !== previous.input.records && previous.input.records !== undefined;
-    // An edit in the middle of a list continues from the list before it, and replaced records can have created a topic.
-    const needsPrevious =
-      isReplaced &&
-      (previous.topics.length > 1 || (records && 'position' in records && records.position > 0));
+    const needsPrevious = isReplaced && buildsOn(records, previous.input.records);
     if (previous.input.process !== process || needsPrevious || !isSameOutcome(previous.outcome, NO_OUTCOME))
       return;
     if (isReplaced) this.#lab.processes.lists.heldIds.delete(findStepList(previous)?.id ?? '');
     previous.input = { process, records, count, perSecond };
-    if (step.topics.length > previous.topics.length) previous.topics = step.topics;
+    previous.topics = mergeTopics(previous.topics, step.topics);
     this.#remove(step);
   }
 
@@ -411,4 +411,14 @@ function withGivenNames(
       return { ...settings, topic, transactionalId };
     }),
   };
+}
+
+/** Returns true if an edit cannot take the place of the one before it, which got to its position in a list, or can have created another topic. */
+function buildsOn(edited: OwnRecords, earlier: OwnRecords): boolean {
+  const getPosition = (records: OwnRecords) => (records && 'position' in records ? records.position : 0);
+  const topics = listNamedTopics(edited ?? {});
+  return (
+    ![0, getPosition(earlier)].includes(getPosition(edited)) ||
+    listNamedTopics(earlier ?? {}).some((topic) => !topics.includes(topic))
+  );
 }

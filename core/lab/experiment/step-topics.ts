@@ -47,6 +47,14 @@ export function dateTopics(
     });
 }
 
+/** Adds the topics whose names are new. */
+export function mergeTopics(
+  topics: ExperimentStep['topics'],
+  added: ExperimentStep['topics'],
+): ExperimentStep['topics'] {
+  return [...topics, ...added.filter(({ name }) => !topics.some((each) => each.name === name))];
+}
+
 /** Returns the step that creates an empty topic with the same settings. */
 export function toCreation(
   { metadata }: Cluster,
