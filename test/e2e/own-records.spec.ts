@@ -149,7 +149,7 @@ test('a list with a mistake is still in the editor after it was closed', { tag: 
   await expect(text).toHaveValue(ORDERS.join('\n'));
 });
 
-test('during an auto-send, stores a deletion at once and other edits on blur', {
+test('typing turns an auto-send off, and is stored without leaving the field', {
   tag: '@long',
 }, async ({ page, lab }) => {
   const { ui, editor, text, count } = await openListEditor(page, lab.url);
@@ -157,11 +157,25 @@ test('during an auto-send, stores a deletion at once and other edits on blur', {
   await paste(text, orders.join('\r\n'));
   await expect(count).toHaveText('500 records');
   await ui.pressOption('Auto-send');
-  await expect(editor).toContainText('only when you leave the field');
+  const stopAll = ui.button('Stop all auto-sending');
+  await expect(stopAll).toBeVisible();
 
-  await text.fill(orders.slice(0, -1).join('\n'));
-  await expect(count).toHaveText('499 records');
   await text.fill([...orders, '{"orderId":"ORD-"}'].join('\n'));
-  await text.blur();
   await expect(count).toHaveText('501 records');
+  await expect(stopAll).toBeHidden();
+  await editor.getByRole('button', { name: 'Turn it on again' }).click();
+  await expect(stopAll).toBeVisible();
+  await expect(editor).not.toContainText('turned auto-send off');
+
+  // The second instance sends the records that are edited on the card of the first.
+  await text.press('Escape');
+  const a = new ProcessCard(page, 'A');
+  await a.press('Second instance');
+  await a.expectState('fenced');
+  await ui.selectClient('A');
+  await a.nextRecord.click();
+  await expect(count).toHaveText('501 records');
+  await text.fill(orders.join('\n'));
+  await expect(count).toHaveText('500 records');
+  await expect(stopAll).toBeHidden();
 });

@@ -271,6 +271,8 @@ export class SandboxStore {
     await this.#labWindow.attempt(async () => {
       await this.saveRecords(id);
       await this.#labWindow.session.call(call, { process: id });
+      if (call === 'producers.startAuto' && this.recordsEditor?.stoppedId === id)
+        this.recordsEditor.stoppedId = undefined;
     });
   }
 

@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { createInstanceId } from '#core/base/external-process.ts';
 import { findFreeName } from '#core/base/free-name.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
+import { isInstanceOf } from '#core/lab-api/instances.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { createProcessId, PROCESS_LABEL, toProcessLabel } from '#core/lab-api/process-id.ts';
@@ -158,17 +159,9 @@ export class ProcessManager {
     return process;
   }
 
-  /** Returns a producer and its other instances, which have its transactional ID and its topic. */
+  /** Returns a producer and its other instances. */
   listInstances(process: LabProcess): readonly LabProcess[] {
-    const { transactionalId, topic } = process.settings;
-    if (transactionalId === null) return [process];
-    return this.all().filter(
-      ({ workspace, settings }) =>
-        workspace === process.workspace &&
-        settings.transactionalId === transactionalId &&
-        settings.topic === topic &&
-        !settings.consumer,
-    );
+    return this.all().filter((each) => isInstanceOf(process, each));
   }
 
   /** Removes the lists that no process has. */

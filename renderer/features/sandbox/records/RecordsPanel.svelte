@@ -67,6 +67,7 @@
   {const title = $derived(t('compose.title', { process: toProcessLabel(editor.processId) }))}
   {const { topic: ownTopic, list } = $derived(process.settings)}
   {const isAsking = $derived(askingEditor === editor && editor.mode === 'list' && list !== undefined)}
+  {const stopped = $derived(editor.stoppedId && labStore.findProcess(editor.stoppedId))}
   {#snippet sending()}
     <Select
       label={t('topic.label')}
@@ -129,8 +130,18 @@
       <p role="alert">{format(editor.problem)}<br>{t('compose.unchanged')}</p>
     {:else if list && editor.mode === 'list' && !isAsking && !editor.isLoading && editor.text.trim() === ''}
       <p class="note" aria-live="polite">{t('compose.listStays')}</p>
-    {:else if editor.isAutoSending}
-      <p class="note">{t('compose.heldBack')}</p>
+    {/if}
+    {#if stopped}
+      <p class="note" aria-live="polite">
+        {t('compose.autoStopped')}
+        <button
+          type="button"
+          class="link"
+          onclick={() => void sandbox.useRecords(stopped, 'producers.startAuto')}
+        >
+          {t('compose.restartAuto')}
+        </button>
+      </p>
     {/if}
   </div>
 {/snippet}

@@ -2,6 +2,7 @@ import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { describeError, type Message, MessageError } from '#core/base/message.ts';
 import { decodeUserText } from '#core/base/user-text.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
+import { isInstanceOf } from '#core/lab-api/instances.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { formatRecords } from '#core/lab-api/records/format-records.ts';
 import { formatListLine, type ListSetting } from '#core/lab-api/records/list-setting.ts';
@@ -48,6 +49,8 @@ export class RecordsEditor {
   /** Whether the stored list has yet to arrive. */
   isLoading = $state(false);
   isSaving = $state(false);
+  /** The instance whose auto-send typing has turned off, until the user turns it on again. */
+  stoppedId: string | undefined = $state();
   readonly #labWindow: LabWindow;
   readonly #unsaved = new Set<'records' | 'count'>();
   #queue: Promise<unknown>;
@@ -73,25 +76,21 @@ export class RecordsEditor {
     return mode === 'list' && this.#unsaved.has('records') ? { text, fileName, choices } : undefined;
   }
 
-  get isAutoSending(): boolean {
-    return this.#labWindow.labStore.autoProducers.some(({ id }) => id === this.processId);
-  }
-
   /** Continues with the `draft` of an earlier editor. */
   resume({ fileName, ...draft }: ListDraft): void {
     this.fileName = fileName;
     this.choose({ mode: 'list', ...draft });
   }
 
-  /** Applies typing. While the producer sends by itself, half a word must not be sent, so any edit but a deletion of lines waits for `commit`. */
+  /** Applies typing, and stores it after a pause. */
   type(changes: Partial<Pick<RecordsEditor, 'pattern' | 'text' | 'choices' | 'count'>>): void {
     if (changes.text?.trim() === '') this.#forgetSource();
     Object.assign(this, changes);
     this.#unsaved.add('count' in changes ? 'count' : 'records');
+    if (!('count' in changes))
+      this.#queue = this.#queue.then(() => this.#labWindow.attempt(() => this.#stopAutoSend()));
     clearTimeout(this.#timer);
-    const mustWait =
-      this.isAutoSending && !('text' in changes && hasOnlyLostLines(this.#storedText, this.text));
-    this.#timer = setTimeout(() => mustWait || void this.commit(), TYPING_PAUSE_MS);
+    this.#timer = setTimeout(() => void this.commit(), TYPING_PAUSE_MS);
   }
 
   /** Applies a choice, and stores it at once. */
@@ -133,6 +132,18 @@ export class RecordsEditor {
     const saved = this.#queue.then(() => this.#store());
     this.#queue = saved.catch(() => undefined);
     return saved;
+  }
+
+  /** An auto-send would send half a word, or the record that is being overtyped. A paused one sends nothing, and can be the zombie of a demo. */
+  async #stopAutoSend(): Promise<void> {
+    const { session, labStore } = this.#labWindow;
+    const own = labStore.findProcess(this.processId);
+    for (const each of labStore.autoProducers) {
+      if (own === null || each.state === 'paused' || !isInstanceOf(own, each)) continue;
+      await session.call('producers.stopAuto', { process: each.id });
+      await labStore.reloadClients();
+      this.stoppedId = each.id;
+    }
   }
 
   #forgetSource(): void {
@@ -225,11 +236,4 @@ export class RecordsEditor {
     this.records = records;
     this.#storedText = text;
   }
-}
-
-function hasOnlyLostLines(before: string, after: string): boolean {
-  const toLines = (text: string) => text.split(/\r?\n/).filter(Boolean);
-  const [had, has] = [toLines(before), toLines(after)];
-  const known = new Set(had);
-  return has.length < had.length && has.every((line) => known.has(line));
 }
