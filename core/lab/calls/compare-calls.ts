@@ -3,6 +3,7 @@ import { compareMessage } from '#core/lab-api/compare/compare-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
+import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import { expandTemplate } from '../clients/producers/producer-plan.ts';
 import type { Lab } from '../lab.ts';
 import { readProducerList } from '../sandbox/producer-records.ts';
@@ -17,6 +18,7 @@ export function createCompareCalls(lab: Lab): NamespaceHandlers<'compare'> {
       if (settings.consumer)
         throw labError('BAD_INPUT', compareMessage('compare.notProducer', { process: label }));
       const list = await readProducerList(lab, settings);
+      if (list?.length === 0) throw labError('BAD_INPUT', recordMessage('records.none'));
       const pattern = (number: number) =>
         expandTemplate(settings.template ?? DEFAULT_TEMPLATE, { letter: 'x', number });
       // The producer's guarantee sets this, and would rule out every value but `all`.

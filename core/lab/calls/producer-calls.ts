@@ -147,7 +147,7 @@ async function startAuto(lab: Lab, process: LabProcess): Promise<void> {
   const { list, template, autoRate } = process.settings;
   // Without a pattern, the process would send the sample orders of a script.
   if (!list && !template) await setPattern(lab, process, DEFAULT_TEMPLATE);
-  checkNextRecords(lab, process);
+  if (!process.isAtListCut) checkNextRecords(lab, process);
   process.setAuto({ transactionsPerSecond: autoRate || 1 });
 }
 

@@ -13,16 +13,16 @@ export function isEndingEarly(
     ([letter, client]) =>
       client.settings.transactionsPerSecond > 0 &&
       client.isAtListEnd &&
+      !client.isAtListCut &&
       later.some(({ step }) => step.outcome.records.some((row) => row.process === letter && row.isUncounted)),
   );
 }
 
-/** Returns true while an auto-send runs that had finished its list before this step in the original. */
-export function isStillSending(clients: Clients, { finishedAuto = [] }: ExperimentStep): boolean {
-  return finishedAuto.some((letter) => {
-    const client = clients.get(letter);
-    return client?.state === 'running' && client.settings.transactionsPerSecond > 0;
-  });
+/** Returns the clients whose auto-send is on, although it had finished its list before this step in the original. */
+export function listUnfinished(clients: Clients, { finishedAuto = [] }: ExperimentStep): LabProcess[] {
+  return finishedAuto
+    .flatMap((letter) => clients.get(letter) ?? [])
+    .filter(({ state, settings }) => state === 'running' && settings.transactionsPerSecond > 0);
 }
 
 /** Returns true if a Send stored another number of records than in the original, and met the end of its list in one of the runs. */

@@ -25,6 +25,7 @@ import { skipToSessionTimeout } from '../clients/skip-time.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
 import type { Lab } from '../lab.ts';
 import { giveList } from '../sandbox/producer-records.ts';
+import { describeKept } from './cut-lists.ts';
 import { listWaiting } from './lab-condition.ts';
 import { omitLabFields } from './record-calls.ts';
 import { isSameData } from './same-data.ts';
@@ -136,14 +137,10 @@ function performOnClient(stage: Stage, action: StepAction): unknown {
     return handler(own);
   const { list, position } = input.records;
   const records = stage.lists.get(list.id) ?? [];
-  if (records.length === 0) return handler({ ...own, records: undefined });
+  const { name, reading, isCut } = describeKept(list, records);
   return lab.recorder.record({ ...intent, listPosition: position }, async () => {
     await setRecords(lab, { process: client.id, count: input.count, perSecond: input.perSecond });
-    await giveList(lab, client, records, {
-      name: list.name,
-      reading: list.reading,
-      position,
-    });
+    await giveList(lab, client, records, { name, reading, position, ...(isCut && { isCut }) });
   });
 }
 
@@ -176,11 +173,13 @@ function restoreClient(
   { settings: stored, listPosition }: StepInput<'clients.restore'>,
 ) {
   const { recorder, processes } = stage.lab;
-  const records = stored.list && stage.lists.get(stored.list.id);
-  const list = stored.list && records?.length ? { ...stored.list, count: records.length } : undefined;
-  const settings = toSettings(stage, letter, { ...stored, list });
+  const records = (stored.list && stage.lists.get(stored.list.id)) ?? [];
+  const settings = toSettings(stage, letter, {
+    ...stored,
+    list: stored.list && describeKept(stored.list, records),
+  });
   return recorder.record({ action: { call: 'clients.restore', input: { settings, listPosition } } }, () =>
-    processes.addStopped({ settings, listPosition, ...(records && { records }) }),
+    processes.addStopped({ settings, listPosition, records }),
   );
 }
 

@@ -19,7 +19,7 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
-import { hasMetOtherEnd, isEndingEarly, isStillSending } from './auto-send-pace.ts';
+import { hasMetOtherEnd, isEndingEarly, listUnfinished } from './auto-send-pace.ts';
 import { lacksRecords } from './cut-lists.ts';
 import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
@@ -207,7 +207,7 @@ export class Player implements Rerun {
       this.#isAside = false;
       this.#latest = NO_OUTCOME;
       this.#hasLackedRecords ||= this.#lacksRecords(next.step);
-      this.#hasOtherTiming ||= isStillSending(this.#clients, next.step);
+      this.#hasOtherTiming ||= listUnfinished(this.#clients, next.step).length > 0;
       this.#run(() => this.#play(begun));
     } else if (step.origin === 'timer') {
       this.#newTimeout ??= { number: next.number, step };
@@ -250,14 +250,15 @@ export class Player implements Rerun {
     let reason: Message | undefined;
     if (begun === undefined) {
       this.#isAside = false;
-      if (isStillSending(this.#clients, step))
+      const isSending = () => listUnfinished(this.#clients, step).some(({ isAtListCut }) => !isAtListCut);
+      if (isSending())
         await this.#waitUntil(
-          (isQuiet) => isQuiet && !isStillSending(this.#clients, step),
+          (isQuiet) => isQuiet && !isSending(),
           true,
           () => false,
         );
       await this.#waitUntil(() => this.#applies(step), true);
-      this.#hasOtherTiming ||= isStillSending(this.#clients, step);
+      this.#hasOtherTiming ||= listUnfinished(this.#clients, step).length > 0;
       this.#latest = NO_OUTCOME;
       if (this.#isActive) reason = await this.#perform(step);
     } else this.#adopt(step, await Promise.race([begun, this.#whenStarted(step)]));
@@ -334,7 +335,7 @@ export class Player implements Rerun {
   }
 
   #lacksRecords(step: ExperimentStep): boolean {
-    return lacksRecords(this.#lab, this.plan, step, this.#clients.get(listActors(step)[0] ?? ''));
+    return lacksRecords(step, this.#clients.get(listActors(step)[0] ?? ''));
   }
 
   /** Begins a step, and returns the reason if it does not apply. A call that waits for a message or a broker continues. */

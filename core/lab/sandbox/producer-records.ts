@@ -5,7 +5,7 @@ import { formatRecordName } from '#core/format/record-content.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { toPatternKey } from '#core/lab-api/record-template.ts';
-import { LIST_TOPICS_MAX, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
+import { LIST_TOPICS_MAX, type ListSetting, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
 import { countRecordBytes, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import type { ProcessView, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
@@ -75,12 +75,9 @@ export async function setList(
   const read = await readListFile(lab.platform.disk, path, new Task({ clock: lab.clock })).finally(() =>
     transfers.drop(upload),
   );
-  await giveList(
-    lab,
-    process,
-    read.filter((record) => record !== null),
-    options,
-  );
+  const records = read.filter((record) => record !== null);
+  if (records.length === 0) throw labError('BAD_INPUT', recordMessage('records.none'));
+  await giveList(lab, process, records, options);
 }
 
 /** Like `setList`, for records that have been read. */
@@ -88,9 +85,8 @@ export async function giveList(
   lab: Lab,
   process: LabProcess,
   records: readonly ListRecord[],
-  { position = 0, ...origin }: Omit<UploadedList, 'upload'>,
+  { position = 0, ...origin }: Omit<UploadedList, 'upload'> & Pick<ListSetting, 'isCut'>,
 ): Promise<void> {
-  if (records.length === 0) throw labError('BAD_INPUT', recordMessage('records.none'));
   await prepareTopics(lab, process.settings, records);
   const { lists } = lab.processes;
   // Load the current list to compare it with the new one. A corrupt list can still be replaced.

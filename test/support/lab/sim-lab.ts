@@ -45,10 +45,13 @@ export class SimLab {
       directory = createTestDirectory({ prefersMemory: true }),
       brokerConfig = SMALL_INTERNAL_TOPICS,
       savesInBackground = false,
-    }: Partial<Pick<LabOptions, 'directory' | 'brokerConfig'> & { savesInBackground: boolean }> = {},
+      seed = 1,
+    }: Partial<
+      Pick<LabOptions, 'directory' | 'brokerConfig'> & { savesInBackground: boolean; seed: number }
+    > = {},
   ): Promise<SimLab> {
     const clock = new SimClock();
-    const random = new SeededRandom(1);
+    const random = new SeededRandom(seed);
     const platform = { clock, disk: new NodeDisk(), network: new SimNetwork(clock), random };
     const clusterDirectories: string[] = [];
     const launch = (count = brokerCount) =>

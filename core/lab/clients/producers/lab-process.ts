@@ -189,6 +189,10 @@ export class LabProcess implements ProcessListener {
   get isAtListEnd(): boolean {
     return this.#listPosition >= (this.settings.list?.count ?? Infinity);
   }
+  /** True at the end of what a rerun has of its list. An auto-send waits there for the edit that came next in the original. */
+  get isAtListCut(): boolean {
+    return this.isAtListEnd && this.settings.list?.isCut === true;
+  }
   get osPid(): number | null {
     return this.#launched?.osPid ?? null;
   }
@@ -339,7 +343,7 @@ export class LabProcess implements ProcessListener {
 
   /** A list never repeats by itself, because a repeat would look like a duplicate. */
   #stopAutoAtEnd(): void {
-    if (!this.isAtListEnd || this.settings.transactionsPerSecond === 0) return;
+    if (!this.isAtListEnd || this.isAtListCut || this.settings.transactionsPerSecond === 0) return;
     this.hasFinishedAuto = true;
     this.setAuto({ transactionsPerSecond: 0 });
   }

@@ -217,26 +217,62 @@ test('runs an auto-send again without comparing its count, and counts the record
 });
 
 test.each([
-  ['ends', ORDERS.slice(0, 5), ORDERS],
-  ['is cut', ORDERS, ORDERS.toSpliced(5, 1)],
-])('does not blame a change if an auto-send stops where its first list %s', async (_, first, edited) => {
-  const lab = await startShop({ recordsPerTransaction: 1 });
-  await giveOrders(lab, first);
+  ['ends', ORDERS.slice(0, 5), ORDERS, 'timing'],
+  ['is cut', ORDERS, ORDERS.toSpliced(5, 1), 'same'],
+])(
+  'does not blame a change if an auto-send gets to where its first list %s',
+  async (_, first, edited, late) => {
+    const lab = await startShop({ recordsPerTransaction: 1 });
+    await giveOrders(lab, first);
+    await lab.press('producers.startAuto', A);
+    await lab.think(2_000);
+    await giveOrders(lab, edited, 2);
+    await lab.think(2_000);
+    for (const name of ['killInTransaction', 'restart', 'stopAuto'] as const)
+      await lab.press(`producers.${name}`, A);
+    const editNumber = readSteps(lab).findLastIndex(({ call }) => call === 'producers.setRecords') + 1;
+    for (const [pauseMs, verdict] of [
+      [0, 'same'],
+      [9_000, late],
+    ] as const) {
+      const { play } = await startRerun(lab.sim, { transactionVersion: 1 });
+      const view = await play((number) => (number === editNumber ? pauseMs : 0));
+      expect(view.end?.verdict, formatPlayed(view)).toBe(verdict);
+    }
+  },
+);
+
+test.each([0, 2])('repeats an auto-send whose first record was deleted, after %i others', async (sent) => {
+  const lab = await startShop({ recordsPerTransaction: 2, autoRate: 0.2 });
+  if (sent > 0) for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
   await lab.press('producers.startAuto', A);
-  await lab.think(2_000);
-  await giveOrders(lab, edited, 2);
-  await lab.think(2_000);
-  for (const name of ['killInTransaction', 'restart', 'stopAuto'] as const)
-    await lab.press(`producers.${name}`, A);
-  const editNumber = readSteps(lab).findLastIndex(({ call }) => call === 'producers.setRecords') + 1;
-  for (const [pauseMs, verdict] of [
-    [0, 'same'],
-    [9_000, 'timing'],
-  ] as const) {
-    const { play } = await startRerun(lab.sim, { transactionVersion: 1 });
-    const view = await play((number) => (number === editNumber ? pauseMs : 0));
-    expect(view.end?.verdict, formatPlayed(view)).toBe(verdict);
+  await giveOrders(lab, ORDERS.toSpliced(sent, 1), sent);
+  await lab.think(12_000);
+  await lab.press('producers.stopAuto', A);
+  const editNumber = readSteps(lab).length - 1;
+  let { sim } = lab;
+  // The second round runs the first again, whose list is already cut.
+  for (const pauseMs of [9_000, 0]) {
+    const rerun = await startRerun(sim);
+    const view = await rerun.play((number) => (number === editNumber ? pauseMs : 0));
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    sim = rerun.sim;
+    const logs = String(await readLogs(sim.lab));
+    expect(logs).toContain(`ORD-${1002 + sent}`);
+    expect(logs).not.toMatch(new RegExp(`ORD-${1001 + sent}|x-1`));
   }
+});
+
+test('makes one step of the pauses in typing, also in the middle of a list', async () => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  for (let length = 1; length <= EXPERIMENT_LIMITS.lists; length++) {
+    const refund = { topic: 'shop.refunds', key: NOTE.slice(0, length), value: '', headers: [] };
+    await giveOrders(lab, [...ORDERS.slice(0, 1), refund], 1);
+  }
+  await lab.press('producers.send', A);
+  const view = await (await startRerun(lab.sim)).play();
+  expect(view).toMatchObject({ omissions: [], stepCount: 6, end: { verdict: 'same' } });
 });
 
 test('waits for an auto-send that finished its list, and counts the records after it', async () => {
