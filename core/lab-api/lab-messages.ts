@@ -142,7 +142,7 @@ export const labMessage = defineMessages({
   'lab.rerun.earlierData':
     'Its outcome cannot be compared, because the topics of the original run had earlier data.',
   'lab.rerun.cutList':
-    'Its outcome cannot be compared, because this run needs a part of a list that was edited or removed before it was sent, and was not kept.',
+    'This run needs records that were not kept, because they were edited or removed unsent.',
   'lab.rerun.overfull': 'The logs of the temporary lab exceeded 1 GiB, so its clients were killed.',
   'lab.rerun.stalled': 'The clients were still waiting long after the step had ended in the original run.',
   'lab.copy.noLogs': 'The snapshot contains no logs.',

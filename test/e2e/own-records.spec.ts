@@ -178,4 +178,8 @@ test('typing turns an auto-send off, and is stored without leaving the field', {
   await text.fill(orders.join('\n'));
   await expect(count).toHaveText('500 records');
   await expect(stopAll).toBeHidden();
+  await text.fill(`${orders.join('\n')}\n{"orderId":`);
+  await editor.getByRole('button', { name: 'Turn it on again' }).click();
+  await expect(page.getByText(/^Line 501/), 'in the editor, and as the refusal').toHaveCount(2);
+  await expect(stopAll).toBeHidden();
 });

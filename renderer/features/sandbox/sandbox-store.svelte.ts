@@ -260,7 +260,8 @@ export class SandboxStore {
   /** Resolves when the lab has what the user has typed for a producer. @throws {LabError} If that is invalid. */
   async saveRecords(processId: string): Promise<void> {
     await this.#closing;
-    if (this.recordsEditor?.processId === processId) await this.recordsEditor.save();
+    const editor = this.recordsEditor;
+    if (editor && [editor.processId, editor.stoppedId].includes(processId)) await editor.save();
   }
 
   /** Makes a call that depends on a producer's records, once the lab has what the user has typed. */
