@@ -29,7 +29,7 @@ interface Holder {
   readonly list: ListSetting;
   /** Its last settings with that list, which can come after the range. */
   configured: LabEvent<'process.configured'>;
-  /** The index of its next record. */
+  /** The furthest that it has got in the list. */
   position: number;
 }
 
@@ -123,7 +123,7 @@ function listHolders(
       else holders.delete(process);
     } else if (event.type === 'process.counted' && isInTimeRange(event, range)) {
       const holder = holders.get(event.data.process);
-      if (holder) holder.position = event.data.listPosition?.next ?? 0;
+      if (holder) holder.position = Math.max(holder.position, event.data.listPosition?.next ?? 0);
     } else if (event.type === 'process.removed' && isInTimeRange(event, range))
       holders.delete(event.data.process);
   }

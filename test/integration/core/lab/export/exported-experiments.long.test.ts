@@ -105,6 +105,8 @@ test('counts the unsent records of an edited list once', async () => {
   for (const each of [path, await driver.export(await driver.open(path))])
     expect(await readText(each)).not.toContain('PRIVATE');
   await expectToRepeat(driver, path);
+  await lab.press('producers.rewindList', { process });
+  expect(await driver.call('snapshots.plan', EVERYTHING)).toMatchObject({ unsentRecordCount: 3 });
 });
 
 describe('an unsent record that was deleted from its list', () => {
