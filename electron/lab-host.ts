@@ -18,6 +18,7 @@ import {
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import { showMessageBox } from './error-dialogs.ts';
 import { getCurrentLabels } from './language.ts';
+import { PendingEdit } from './pending-edit.ts';
 import { announceQuit } from './single-instance.ts';
 import { exitWithoutFallback, monitorStartup, showStartFailure } from './startup.ts';
 import { terminationSignal } from './termination.ts';
@@ -27,6 +28,7 @@ type UnsavedWork = 'unsavedSearch' | 'unsavedCopy';
 
 export class LabHost {
   readonly #running: RunningLab;
+  readonly #pendingEdit = new PendingEdit();
   #isQuitting = false;
   #isStopped = false;
 
@@ -94,10 +96,11 @@ export class LabHost {
     });
   }
 
-  /** Keeps the window open while the user decides about unsaved results, because closing it quits the application. */
+  /** Keeps the window open while it stores an edit or the user decides about unsaved results, because closing it quits the application. */
   guardClosing(window: BrowserWindow): void {
+    this.#pendingEdit.follow(window.webContents);
     window.on('close', (event) => {
-      if (this.#isStopped || this.#listUnsaved().length === 0) return;
+      if (this.#isStopped || (this.#listUnsaved().length === 0 && !this.#pendingEdit.exists)) return;
       event.preventDefault();
       app.quit();
     });
@@ -119,6 +122,7 @@ export class LabHost {
       return;
     }
     announceQuit();
+    if (this.#pendingEdit.exists) await this.#pendingEdit.wait();
     const stopping = terminationSignal.aborted
       ? this.#running.terminate((line) => process.stderr.write(`fencepost: ${line}\n`))
       : this.#running.stop();

@@ -1,6 +1,7 @@
 /**
  * Passes the lab's MessagePort to the page and exposes the desktop-only features: paths of dropped files, native
- * dialogs, the keychain, menu commands, diagnostics, full screen and the menu language. No Electron API is exposed directly.
+ * dialogs, the keychain, menu commands, diagnostics, full screen, the menu language and a delay of quitting.
+ * No Electron API is exposed directly.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
 
@@ -31,5 +32,6 @@ contextBridge.exposeInMainWorld('fencepost', {
   setPresenting: (isPresenting: boolean): void => ipcRenderer.send('fencepost:presenting', isPresenting),
   onLeaveFullScreen: (listener: () => void): void =>
     void ipcRenderer.on('fencepost:leaveFullScreen', () => listener()),
+  setEditPending: (isPending: boolean): void => ipcRenderer.send('fencepost:editPending', isPending),
   setLanguage: (language: string): void => ipcRenderer.send('fencepost:language', language),
 });

@@ -167,9 +167,18 @@ test('typing turns an auto-send off, and is stored without leaving the field', {
   await expect(stopAll).toBeVisible();
   await expect(editor).not.toContainText('turned auto-send off');
 
+  // A resume would send the record that is being overtyped.
+  const a = new ProcessCard(page, 'A');
+  await a.press('Pause');
+  await a.expectState('paused');
+  await text.fill([...orders, '{"orderId":"ORD-7"}'].join('\n'));
+  await expect(stopAll).toBeHidden();
+  await a.press('Resume');
+  await editor.getByRole('button', { name: 'Turn it on again' }).click();
+  await expect(stopAll).toBeVisible();
+
   // The second instance sends the records that are edited on the card of the first.
   await text.press('Escape');
-  const a = new ProcessCard(page, 'A');
   await a.press('Second instance');
   await a.expectState('fenced');
   await ui.selectClient('A');

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { ExportDialog } from '../e2e/pages/export-dialog.ts';
+import { ProcessCard } from '../e2e/pages/lab-page.ts';
 import { claimDirectory } from '../support/lab/claim-directory.ts';
 import { copyRecursively } from '../support/system/files.ts';
 import { requireFeature } from '../support/system/system-features.ts';
@@ -139,6 +140,23 @@ async function expectQuit({ app }: DesktopWindow, action: () => Promise<void>): 
   await closed;
   await expect.poll(() => processes.filter(isProcessAlive)).toEqual([]);
 }
+
+test('keeps an edit of a list that is typed just before the window is closed', async ({ desktop }) => {
+  const first = await desktop.start();
+  await first.labPage.openSandbox();
+  const a = await first.labPage.addProducer();
+  await a.nextRecord.click();
+  await a.editor.getByRole('radio', { name: 'List' }).click();
+  await a.editor.getByLabel('Text of the list').fill('{"key":"ORD-7","value":"PAID"}');
+  await expectQuit(first, () =>
+    first.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close()),
+  );
+  const { labPage, page } = await desktop.start();
+  await labPage.openSandbox();
+  const restored = new ProcessCard(page, 'A');
+  await restored.press('Restart');
+  await expect(restored.nextRecord).toHaveText('next ORD-7');
+});
 
 test('quitting during a snapshot export removes the partial file and shuts the broker down cleanly', {
   tag: '@long',

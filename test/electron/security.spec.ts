@@ -47,6 +47,7 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', {
         'pathOf',
         'saveDiagnostics',
         'saveText',
+        'setEditPending',
         'setLanguage',
         'setPresenting',
         'showInFolder',

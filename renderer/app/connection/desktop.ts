@@ -25,6 +25,8 @@ export interface DesktopApi {
   readonly setPresenting: (isPresenting: boolean) => void;
   /** Registers a listener for the user leaving full screen during a presentation. */
   readonly onLeaveFullScreen: (listener: () => void) => void;
+  /** Makes quitting wait, for a few seconds at most, while an edit is on its way to the lab. */
+  readonly setEditPending: (isPending: boolean) => void;
   /** Sets the language of the native menu and dialogs. */
   readonly setLanguage: (language: 'en' | 'ko') => void;
 }

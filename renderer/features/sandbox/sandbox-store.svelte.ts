@@ -261,19 +261,20 @@ export class SandboxStore {
   async saveRecords(processId: string): Promise<void> {
     await this.#closing;
     const editor = this.recordsEditor;
-    if (editor && [editor.processId, editor.stoppedId].includes(processId)) await editor.save();
+    if (editor && [editor.processId, ...editor.stoppedIds].includes(processId)) await editor.save();
   }
 
-  /** Makes a call that depends on a producer's records, once the lab has what the user has typed. */
+  /** Makes a call that depends on a producer's records, once the lab has what the user has typed. Returns false after a failure. */
   async useRecords(
-    { id }: ProcessView,
+    { id }: Pick<ProcessView, 'id'>,
     call: `producers.${'send' | 'sendTombstone' | 'startAuto' | 'rewindList'}`,
-  ): Promise<void> {
-    await this.#labWindow.attempt(async () => {
+  ): Promise<boolean> {
+    return this.#labWindow.attempt(async () => {
       await this.saveRecords(id);
       await this.#labWindow.session.call(call, { process: id });
-      if (call === 'producers.startAuto' && this.recordsEditor?.stoppedId === id)
-        this.recordsEditor.stoppedId = undefined;
+      const editor = this.recordsEditor;
+      if (editor && call === 'producers.startAuto')
+        editor.stoppedIds = editor.stoppedIds.filter((each) => each !== id);
     });
   }
 

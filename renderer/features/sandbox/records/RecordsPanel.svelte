@@ -4,6 +4,7 @@
   import { untrack } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { desktop } from '../../../app/connection/desktop.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
@@ -55,19 +56,28 @@
     editor.choose({ mode: 'pattern' });
   }
 
+  async function restartAutoSends({ stoppedIds }: RecordsEditor): Promise<void> {
+    for (const id of stoppedIds) if (!(await sandbox.useRecords({ id }, 'producers.startAuto'))) return;
+  }
+
+  /** A browser asks before it leaves, which gives the edit time. The desktop application waits by itself. */
+  function storeBeforeUnload(event: BeforeUnloadEvent): void {
+    if (sandbox.recordsEditor?.isPending && !desktop) event.preventDefault();
+    void sandbox.recordsEditor?.commit();
+  }
+
   function listTopics(...shown: string[]) {
     const own = labStore.sandboxTopics.value.flatMap(({ name, isForeign }) => (isForeign ? [] : name));
     return [...new Set([...shown, ...own])].map((name) => ({ value: name, label: name }));
   }
 </script>
 
-<svelte:window onbeforeunload={() => void sandbox.recordsEditor?.commit()} />
+<svelte:window onbeforeunload={storeBeforeUnload} />
 
 {#snippet panel(editor: RecordsEditor, process: ProcessView)}
   {const title = $derived(t('compose.title', { process: toProcessLabel(editor.processId) }))}
   {const { topic: ownTopic, list } = $derived(process.settings)}
   {const isAsking = $derived(askingEditor === editor && editor.mode === 'list' && list !== undefined)}
-  {const stopped = $derived(editor.stoppedId && labStore.findProcess(editor.stoppedId))}
   {#snippet sending()}
     <Select
       label={t('topic.label')}
@@ -131,14 +141,10 @@
     {:else if list && editor.mode === 'list' && !isAsking && !editor.isLoading && editor.text.trim() === ''}
       <p class="note" aria-live="polite">{t('compose.listStays')}</p>
     {/if}
-    {#if stopped}
+    {#if editor.stoppedIds.length > 0}
       <p class="note" aria-live="polite">
         {t('compose.autoStopped')}
-        <button
-          type="button"
-          class="link"
-          onclick={() => void sandbox.useRecords(stopped, 'producers.startAuto')}
-        >
+        <button type="button" class="link" onclick={() => void restartAutoSends(editor)}>
           {t('compose.restartAuto')}
         </button>
       </p>

@@ -10,6 +10,7 @@ import { type ReadResult, readRecords, requireListSize } from '#core/lab-api/rec
 import { LIST_RECORDS_MAX, type ListReading, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+import { desktop } from '../../../app/connection/desktop.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { uploadFile } from '../../snapshots/file-transfer.ts';
 import { parseInteger } from '../parse-fields.ts';
@@ -49,12 +50,14 @@ export class RecordsEditor {
   /** Whether the stored list has yet to arrive. */
   isLoading = $state(false);
   isSaving = $state(false);
-  /** The instance whose auto-send typing has turned off, until the user turns it on again. */
-  stoppedId: string | undefined = $state();
+  /** The instances whose auto-send typing has turned off, until the user turns it on again. */
+  stoppedIds: readonly string[] = $state.raw([]);
   readonly #labWindow: LabWindow;
   readonly #unsaved = new Set<'records' | 'count'>();
   #queue: Promise<unknown>;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The number of calls of `save` that have not ended. */
+  #saveCount = 0;
   /** The position in `records`, which outlasts a switch to the pattern. */
   #position = 0;
   /** The text of `records`. */
@@ -76,6 +79,11 @@ export class RecordsEditor {
     return mode === 'list' && this.#unsaved.has('records') ? { text, fileName, choices } : undefined;
   }
 
+  /** True while an edit waits for the pause in typing, or for the lab. */
+  get isPending(): boolean {
+    return this.#timer !== undefined || this.#saveCount > 0;
+  }
+
   /** Continues with the `draft` of an earlier editor. */
   resume({ fileName, ...draft }: ListDraft): void {
     this.fileName = fileName;
@@ -87,10 +95,18 @@ export class RecordsEditor {
     if (changes.text?.trim() === '') this.#forgetSource();
     Object.assign(this, changes);
     this.#unsaved.add('count' in changes ? 'count' : 'records');
-    if (!('count' in changes))
-      this.#queue = this.#queue.then(() => this.#labWindow.attempt(() => this.#stopAutoSend()));
+    const stopAutoSend = () => {
+      if (!('count' in changes))
+        this.#queue = this.#queue.then(() => this.#labWindow.attempt(() => this.#stopAutoSend()));
+    };
+    stopAutoSend();
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.commit(), TYPING_PAUSE_MS);
+    this.#timer = setTimeout(() => {
+      // The window may not yet have known of one that had just been turned on.
+      stopAutoSend();
+      void this.commit();
+    }, TYPING_PAUSE_MS);
+    desktop?.setEditPending(true);
   }
 
   /** Applies a choice, and stores it at once. */
@@ -129,21 +145,30 @@ export class RecordsEditor {
   save(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const saved = this.#queue.then(() => this.#store());
+    this.#countSaves(1);
+    const saved = this.#queue.then(() => this.#store()).finally(() => this.#countSaves(-1));
     this.#queue = saved.catch(() => undefined);
     return saved;
   }
 
-  /** An auto-send would send half a word, or the record that is being overtyped. A paused one sends nothing, and can be the zombie of a demo. */
+  #countSaves(change: number): void {
+    this.#saveCount += change;
+    desktop?.setEditPending(this.isPending);
+  }
+
+  /** An auto-send would send half a word, or the record that is being overtyped, also after a resume or a restart. */
   async #stopAutoSend(): Promise<void> {
     const { session, labStore } = this.#labWindow;
     const own = labStore.findProcess(this.processId);
-    for (const each of labStore.autoProducers) {
-      if (own === null || each.state === 'paused' || !isInstanceOf(own, each)) continue;
-      await session.call('producers.stopAuto', { process: each.id });
-      await labStore.reloadClients();
-      this.stoppedId = each.id;
-    }
+    if (!own) return;
+    const others = labStore.autoProducers.filter((each) => each.id !== own.id && isInstanceOf(own, each));
+    const ids = [own, ...others].flatMap(({ id, settings }) =>
+      settings.transactionsPerSecond > 0 ? id : [],
+    );
+    if (ids.length === 0) return;
+    await Promise.all(ids.map((id) => session.call('producers.stopAuto', { process: id })));
+    await labStore.reloadClients();
+    this.stoppedIds = [...new Set([...this.stoppedIds, ...ids])];
   }
 
   #forgetSource(): void {
