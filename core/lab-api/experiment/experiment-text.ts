@@ -80,7 +80,7 @@ const en = {
   'played.unneeded': 'This run has no such message, so the step was not needed.',
 
   'omission.external': 'What external programs did is not repeated.',
-  'omission.autoSend': 'Auto-send will send another number of records, so they are not compared.',
+  'omission.autoSend': 'Auto-send can send another number of records, so they are not compared.',
   'omission.earlierData':
     'The topics start empty, without the records, transactions and offsets that they had before the first step.',
   'omission.doctor': "Doctor's abort of a transaction is not repeated.",
@@ -209,7 +209,7 @@ const ko: Record<ExperimentTextKey, string> = {
   'played.unneeded': '이번 실행에는 해당 메시지가 없어 이 단계가 필요하지 않았습니다.',
 
   'omission.external': '외부 프로그램이 한 일은 반복하지 않습니다.',
-  'omission.autoSend': '자동 전송은 보내는 레코드 수가 매번 달라 비교하지 않습니다.',
+  'omission.autoSend': '자동 전송은 보내는 레코드 수가 달라질 수 있어 비교하지 않습니다.',
   'omission.earlierData':
     '토픽은 빈 상태로 시작합니다. 첫 단계 전에 있던 레코드, 트랜잭션, 오프셋은 포함되지 않습니다.',
   'omission.doctor': '진단 화면에서 트랜잭션을 중단한 일은 반복하지 않습니다.',

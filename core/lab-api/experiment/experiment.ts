@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { datedTopic } from '../client-schemas.ts';
 import { integerBetween, OFFSET_MAX, topic } from '../common-schemas.ts';
+import { listPosition } from '../records/list-setting.ts';
 import { BROKER_COUNTS } from '../views/lab-views.ts';
 import { letter, messageRef, STEP_INPUTS, type StepAction } from './step-inputs.ts';
 
@@ -75,8 +76,8 @@ const stepFields = {
   /** Set if it launches a producer. */
   numbering: v.optional(numbering),
   outcome: OUTCOME,
-  /** The clients whose last auto-send had reached the end of its list before the step began. */
-  finishedAuto: v.optional(list(letter)),
+  /** Where the auto-sends from lists were at its end, and whether each was still at work or in a transaction. */
+  autoSends: v.optional(list(v.object({ process: letter, position: listPosition, isSending: v.boolean() }))),
   /** The messages that waited at its end. */
   waiting: list(messageRef),
   /** The brokers that were missing from an ISR at its end. */

@@ -2,6 +2,7 @@
 import type { Hold } from '#core/history/handlers/faults.ts';
 import { listHolds } from '#core/history/stepping.ts';
 import { PRESENT } from '#core/history/timeline.ts';
+import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
@@ -10,6 +11,21 @@ import type { OutcomeTracker } from './outcome-tracker.ts';
 
 type ObservedLab = Pick<LabContext, 'cluster' | 'history' | 'processes'>;
 type Followed = Pick<OutcomeTracker, 'clients' | 'automatic' | 'automaticTopics'>;
+
+/** Returns where the auto-sends from lists are. A fenced one counts only in the step in which its last send was rejected. */
+export function listAutoSends(
+  { processes }: ObservedLab,
+  { clients, automatic }: Followed,
+  previous: ExperimentStep | undefined,
+): ExperimentStep['autoSends'] {
+  const found = processes.all().flatMap(({ id, label, state, settings, listPosition, isSending }) => {
+    const { position = listPosition } = previous?.autoSends?.find(({ process }) => process === label) ?? {};
+    const hasEnded = state === 'dead' || (state === 'fenced' && position === listPosition);
+    const isFollowed = clients.has(id) && automatic.has(id) && settings.list !== undefined;
+    return isFollowed && !hasEnded ? { process: label, position: listPosition, isSending } : [];
+  });
+  return found.length > 0 ? found : undefined;
+}
 
 /** Returns the waiting messages of some clients, oldest first, each with the name that a step gives it. */
 export function listWaiting(

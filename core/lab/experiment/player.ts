@@ -19,7 +19,7 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
-import { hasMetOtherEnd, isEndingEarly, listUnfinished } from './auto-send-pace.ts';
+import { AutoSends } from './auto-sends.ts';
 import { lacksRecords } from './cut-lists.ts';
 import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
@@ -62,6 +62,7 @@ export class Player implements Rerun {
   readonly #lab: Lab;
   readonly #stage: Stage;
   readonly #clients = new Map<string, LabProcess>();
+  readonly #autoSends: AutoSends;
   readonly #played: PlayedStep[] = [];
   #playing: Promise<void> | undefined;
   /** Set while the player calls a handler, which tells the recorder at once. */
@@ -87,6 +88,7 @@ export class Player implements Rerun {
   constructor(lab: Lab, calls: LabHandlers, plan: RerunPlan) {
     this.plan = plan;
     this.#lab = lab;
+    this.#autoSends = new AutoSends(lab.clock, this.#clients);
     const originals = listClients(plan.experiment.steps);
     this.#stage = {
       lab,
@@ -102,13 +104,6 @@ export class Player implements Rerun {
       onStep: (step, begun) => this.#onStep(step, begun),
       onOutcome: (change) => this.#onOutcome(change),
     };
-    lab.scope.add(
-      lab.bus.subscribe(({ type }) => {
-        if (type !== 'process.counted') return;
-        const later = plan.steps.slice(this.#played.length + Number(this.#playing !== undefined));
-        this.#hasOtherTiming ||= isEndingEarly(this.#clients, later);
-      }),
-    );
     lab.scope.add(repeat(lab.clock, LOG_LIMIT.checkMs, () => this.#limitLogs()));
     this.#run(async () => {
       while (this.#isActive && (this.#next?.number ?? Infinity) < plan.firstStop) await this.#play();
@@ -139,6 +134,7 @@ export class Player implements Rerun {
 
   stop(): void {
     this.isStopped = true;
+    this.#autoSends.release();
     this.#lab.recorder.listener = undefined;
     this.#lab.bus.publish('rerun.changed', {});
   }
@@ -176,6 +172,7 @@ export class Player implements Rerun {
         this.#playing = undefined;
         if (!this.#isActive) return;
         if (this.#next === undefined) {
+          this.#autoSends.release();
           stateReporter.flush();
           this.#end = { verdict: this.#judge(), seq: history.last };
         }
@@ -207,7 +204,7 @@ export class Player implements Rerun {
       this.#isAside = false;
       this.#latest = NO_OUTCOME;
       this.#hasLackedRecords ||= this.#lacksRecords(next.step);
-      this.#hasOtherTiming ||= listUnfinished(this.#clients, next.step).length > 0;
+      this.#autoSends.begin(next.step);
       this.#run(() => this.#play(begun));
     } else if (step.origin === 'timer') {
       this.#newTimeout ??= { number: next.number, step };
@@ -217,6 +214,8 @@ export class Player implements Rerun {
       const wasAside = this.#isAside;
       this.#isAside = this.#playing === undefined;
       this.#addedCount++;
+      // The user's own auto-send must flow.
+      if (step.call === 'producers.startAuto') this.#autoSends.release();
       void begun.then((started) => {
         if (started !== null) return;
         this.#addedCount--;
@@ -250,15 +249,8 @@ export class Player implements Rerun {
     let reason: Message | undefined;
     if (begun === undefined) {
       this.#isAside = false;
-      const isSending = () => listUnfinished(this.#clients, step).some(({ isAtListCut }) => !isAtListCut);
-      if (isSending())
-        await this.#waitUntil(
-          (isQuiet) => isQuiet && !isSending(),
-          true,
-          () => false,
-        );
       await this.#waitUntil(() => this.#applies(step), true);
-      this.#hasOtherTiming ||= listUnfinished(this.#clients, step).length > 0;
+      this.#autoSends.begin(step);
       this.#latest = NO_OUTCOME;
       if (this.#isActive) reason = await this.#perform(step);
     } else this.#adopt(step, await Promise.race([begun, this.#whenStarted(step)]));
@@ -274,6 +266,11 @@ export class Player implements Rerun {
       number,
       ...this.#compare(number, step, isUnneeded ? undefined : reason, isUnneeded),
     });
+    for (const { isAtListCut } of this.#autoSends.listMisplaced(step)) {
+      this.#hasLackedRecords ||= isAtListCut;
+      this.#hasOtherTiming ||= !isAtListCut;
+    }
+    this.#autoSends.release(step);
   }
 
   #compare(
@@ -286,7 +283,6 @@ export class Player implements Rerun {
     const isLast = this.#played.length === this.plan.steps.length - 1;
     this.#isPaced ||= step.busy !== undefined;
     const hasAutoSend = this.plan.experiment.omissions.includes('autoSend');
-    this.#hasOtherTiming ||= hasAutoSend && hasMetOtherEnd(this.#clients, step, this.#latest);
     const isTiming = this.#hasOtherTiming || (!this.#isChanged && (this.#isPaced || hasAutoSend));
     const isSame = isSameOutcome(expected, outcome);
     const agreed = isUnneeded ? 'unneeded' : 'same';
@@ -369,25 +365,30 @@ export class Player implements Rerun {
   }
 
   /** Gives the letters of a step to the clients that it has started. */
-  #adopt({ started }: ExperimentStep, processIds: readonly string[] | null): void {
-    for (const [index, letter] of started.entries()) {
+  #adopt(step: ExperimentStep, processIds: readonly string[] | null): void {
+    for (const [index, letter] of step.started.entries()) {
       const client = this.#lab.processes.all().find(({ id }) => id === processIds?.[index]);
       this.#clients.delete(letter);
       if (client) this.#clients.set(letter, client);
     }
+    this.#autoSends.hold(step);
   }
 
   /** Waits for the end of a step. Returns false if the lab is still busy after the player's patience. */
-  #settle(step: ExperimentStep): Promise<boolean> {
+  async #settle(step: ExperimentStep): Promise<boolean> {
     const lab = this.#lab;
     const isReached = () =>
       hasReached(this.#observed, this.#expected) &&
       listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
     const hasIsrs = () => hasIsrsOf(lab, step.outOfSync);
-    return this.#waitUntil(
+    const isBehind = () => this.#autoSends.isBehind(step);
+    const hasSettled = await this.#waitUntil(
       (isQuiet) => {
         if (this.#deliverUnnamed(step)) return false;
+        // The step's own work comes first, as it does on a slow timer. It can be what fences the auto-send.
+        if (isQuiet) this.#autoSends.advance(step);
         return (
+          !isBehind() &&
           isReached() &&
           hasIsrs() &&
           isQuiet &&
@@ -396,8 +397,9 @@ export class Player implements Rerun {
       },
       false,
       // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
-      () => hasIsrs() || (this.#isLikelyDifferent && !step.outOfSync),
+      () => !isBehind() && (hasIsrs() || (this.#isLikelyDifferent && !step.outOfSync)),
     );
+    return hasSettled && !isBehind();
   }
 
   /**

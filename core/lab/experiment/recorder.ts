@@ -18,7 +18,7 @@ import { toLabelIndex } from '../clients/producers/process-manager.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { ClusterTopic } from '../sources/cluster.ts';
-import { listBusyClients, listOutOfSync, listWaiting } from './lab-condition.ts';
+import { listAutoSends, listBusyClients, listOutOfSync, listWaiting } from './lab-condition.ts';
 import { type OutcomeListener, OutcomeTracker } from './outcome-tracker.ts';
 import { dateTopics, listTopicNames, mergeTopics, toCreation } from './step-topics.ts';
 
@@ -205,13 +205,6 @@ export class Recorder {
     const step = this.#createStep(action, dateTopics(cluster, listTopicNames(action, actors)));
     const launched = findLaunched(action, actors[0]?.settings);
     if (launched) step.numbering = processes.recordNumbers.describe(launched);
-    const finished = processes
-      .all()
-      .filter(
-        ({ id, hasFinishedAuto, settings }) =>
-          hasFinishedAuto && settings.transactionsPerSecond === 0 && this.tracker.clients.has(id),
-      );
-    if (finished.length > 0) step.finishedAuto = finished.map(({ label }) => label);
     this.#followAutoSend(action, processIds);
     this.#skipping = /skipToTimeout|expireSession/.test(action.call) ? processIds : [];
     // Only a client of an earlier visit or of a log snapshot has no step, and those are stopped.
@@ -263,9 +256,10 @@ export class Recorder {
       if (index < 0 || this.#createdTopics.has(topic.id) || (!isOld && this.#running.size > 0)) continue;
       this.#createdTopics.add(topic.id);
       const creation = this.#createStep(toCreation(cluster, topic), dateTopics(cluster, [], [topic]));
-      const { waiting = [], outOfSync, busy } = this.#steps[index - 1] ?? {};
+      const { autoSends, waiting = [], outOfSync, busy } = this.#steps[index - 1] ?? {};
       if (isOld) this.#setUp.push({ ...creation, origin: 'earlier' });
-      else this.#steps.splice(index, 0, { ...creation, origin: 'earlier', waiting, outOfSync, busy });
+      else
+        this.#steps.splice(index, 0, { ...creation, origin: 'earlier', autoSends, waiting, outOfSync, busy });
       if (cluster.metadata.partitions(topic.name).some(({ logEndOffset }) => logEndOffset > 0))
         this.omit('earlierData');
     }
@@ -274,11 +268,10 @@ export class Recorder {
   /** A client's records are counted again once its auto-send is off and its last transaction has ended. */
   #followAutoSend({ call }: StepAction, processIds: readonly string[]): void {
     const { automatic } = this.tracker;
-    for (const { id, settings, isBusy, reportedState, state } of this.#lab.processes.all()) {
+    for (const { id, settings, isSending, state } of this.#lab.processes.all()) {
       const isStarting = call === 'producers.startAuto' && processIds.includes(id);
       if (isStarting || settings.transactionsPerSecond > 0) automatic.add(id);
-      else if (state === 'running' && !isBusy && !reportedState?.state.endsWith('_TRANSACTION'))
-        automatic.delete(id);
+      else if (state === 'running' && !isSending) automatic.delete(id);
     }
   }
 
@@ -290,6 +283,7 @@ export class Recorder {
     step.waiting = listWaiting(this.#lab, this.tracker)
       .slice(0, STEP_ITEMS_MAX)
       .map(({ message }) => message);
+    step.autoSends = listAutoSends(this.#lab, this.tracker, this.#steps.at(-2));
     step.outOfSync = outOfSync.length > 0 ? outOfSync : undefined;
     step.busy = this.findBusy(timedOutId);
   }
@@ -344,8 +338,8 @@ export class Recorder {
     } = step.input;
     const isReplaced = records !== previous.input.records && previous.input.records !== undefined;
     const needsPrevious = isReplaced && buildsOn(records, previous.input.records);
-    if (previous.input.process !== process || needsPrevious || !isSameOutcome(previous.outcome, NO_OUTCOME))
-      return;
+    const hasOutcome = previous.outcome.records.length > 0 || !isSameOutcome(previous.outcome, NO_OUTCOME);
+    if (previous.input.process !== process || needsPrevious || hasOutcome) return;
     if (isReplaced) this.#lab.processes.lists.heldIds.delete(findStepList(previous)?.id ?? '');
     previous.input = { process, records, count, perSecond };
     previous.topics = mergeTopics(previous.topics, step.topics);
@@ -356,13 +350,14 @@ export class Recorder {
   #remove(step: OpenStep): void {
     const index = this.#steps.indexOf(step);
     if (index < 0) return;
-    const { outcome, waiting, outOfSync, busy } = step;
+    const { outcome, autoSends, waiting, outOfSync, busy } = step;
     const previous = this.#steps[index - 1];
     this.#steps.splice(index, 1);
     if (previous)
       Object.assign(previous, {
         outcome: addOutcomes(previous.outcome, outcome),
         waiting,
+        autoSends,
         outOfSync,
         busy,
       });

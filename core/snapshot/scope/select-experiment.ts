@@ -85,6 +85,7 @@ class StepSelector {
       if (isKept) this.#kept.push(narrowed);
       const isWhole = isKept && narrowed.started.length === step.started.length;
       isPartial ||= !isWhole && (!filter?.start || isOwn(step));
+      if (!isKept && !isLate) this.#continueAutoSends(narrowed);
       if (!isKept && !isLate && this.#continueLast(narrowed)) continue;
       // What follows depends on a step that is left out, so it would have other outcomes.
       if (!isKept && hasEffect(narrowed)) {
@@ -102,6 +103,12 @@ class StepSelector {
     );
     if (isPartial) omissions.add('unexported');
     return { ...this.#experiment, transactionVersion, steps, omissions: [...omissions] };
+  }
+
+  /** Lets the last kept step's auto-sends get as far as they did in a step that is left out, unless that step ends the experiment. */
+  #continueAutoSends(step: ExperimentStep): void {
+    const last = this.#kept.at(-1);
+    if (last && !hasEffect(step)) this.#kept.splice(-1, 1, { ...last, autoSends: step.autoSends });
   }
 
   /** Gives the time of a step that is left out to the last kept one, if it only finished that one's work. Returns true if so. */
@@ -221,7 +228,7 @@ class StepSelector {
       input: narrowInput(traced, has, (topic) => topics.some(({ name }) => name === topic)),
       topics,
       started: step.started.filter(has),
-      finishedAuto: step.finishedAuto?.filter(has),
+      autoSends: step.autoSends?.filter(isOwn),
       waiting: step.waiting.filter(isOwn),
       // An empty list stands for a command that had not returned.
       busy: step.busy?.length === 0 || step.busy?.some(has) ? step.busy.filter(has) : undefined,

@@ -101,8 +101,6 @@ export class LabProcess implements ProcessListener {
   pausedOsState: string | null = null;
   /** Where a restart continues its list. Its other instances share it. */
   listCheckpoint = new Checkpoint();
-  /** True if its last auto-send stopped at the end of its list. */
-  hasFinishedAuto = false;
   readonly #options: LabProcessOptions;
   /** The commands that await a response, by command ID. */
   readonly #pending = new Map<
@@ -132,6 +130,7 @@ export class LabProcess implements ProcessListener {
   #isKillRequested = false;
   #isHalting = false;
   #isAutoHeld = false;
+  #isAutoDriven = false;
   #isWaiting = false;
   #isMemberBusy = false;
   #ended: Promise<void> = Promise.resolve();
@@ -174,6 +173,10 @@ export class LabProcess implements ProcessListener {
       (!this.#isWaiting && (this.#state === 'starting' || (this.#state === 'running' && hasWork)))
     );
   }
+  /** True while it is busy, or has a transaction that has not ended. */
+  get isSending(): boolean {
+    return this.isBusy || (this.#reportedState?.state.endsWith('_TRANSACTION') ?? false);
+  }
   /** True from the start of `killInTransaction` until the process has exited. */
   get isHalting(): boolean {
     return this.#isHalting;
@@ -189,7 +192,7 @@ export class LabProcess implements ProcessListener {
   get isAtListEnd(): boolean {
     return this.#listPosition >= (this.settings.list?.count ?? Infinity);
   }
-  /** True at the end of what a rerun has of its list. An auto-send waits there for the edit that came next in the original. */
+  /** True at the end of what a rerun has of its list. An auto-send stays on there, for the edit that came next in the original. */
   get isAtListCut(): boolean {
     return this.isAtListEnd && this.settings.list?.isCut === true;
   }
@@ -229,7 +232,7 @@ export class LabProcess implements ProcessListener {
       transactionalId: this.settings.transactionalId,
     });
     const { connection, clientId, takeOver } = this.#options;
-    const { settings } = this;
+    const settings = this.#workerSettings;
     const ready = this.command({ kind: 'start', ...connection, clientId, settings }).then(() => {
       // Until now, an older instance could still commit.
       const record = takeOver(this);
@@ -308,10 +311,25 @@ export class LabProcess implements ProcessListener {
     this.settings = { ...this.settings, ...changes };
     if ('recordTopics' in changes) this.#dateSettings();
     this.#publishSettings({ isLaunch: false });
-    this.command({ kind: 'setAuto', auto: this.settings }).catch(() => undefined);
+    this.#sendAuto();
     const rate = changes.transactionsPerSecond;
-    if (rate) this.hasFinishedAuto = false;
     if (rate !== undefined) this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
+  }
+
+  /** While it is driven, an auto-send from a list has no timer, and sends only on the command `runAuto`. */
+  setAutoDriven(isDriven: boolean): void {
+    if (isDriven === this.#isAutoDriven) return;
+    this.#isAutoDriven = isDriven;
+    if (this.settings.transactionsPerSecond > 0) this.#sendAuto();
+  }
+
+  get #workerSettings(): ProducerSettings {
+    const { settings } = this;
+    return this.#isAutoDriven && settings.list ? { ...settings, transactionsPerSecond: 0 } : settings;
+  }
+
+  #sendAuto(): void {
+    this.command({ kind: 'setAuto', auto: this.#workerSettings }).catch(() => undefined);
   }
 
   /**
@@ -344,7 +362,6 @@ export class LabProcess implements ProcessListener {
   /** A list never repeats by itself, because a repeat would look like a duplicate. */
   #stopAutoAtEnd(): void {
     if (!this.isAtListEnd || this.isAtListCut || this.settings.transactionsPerSecond === 0) return;
-    this.hasFinishedAuto = true;
     this.setAuto({ transactionsPerSecond: 0 });
   }
 

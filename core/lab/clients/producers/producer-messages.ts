@@ -97,6 +97,8 @@ export type ProducerCommand =
   | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }
   /** Suspends or continues auto mode at once, ahead of queued commands. */
   | { readonly kind: 'holdAuto'; readonly id: number; readonly isHeld: boolean }
+  /** Runs one auto-mode transaction now. */
+  | { readonly kind: 'runAuto'; readonly id: number }
   /** Writes the records of one more auto-mode transaction, leaves it open and stops auto mode. */
   | { readonly kind: 'haltInTransaction'; readonly id: number }
   /** Makes a consumer or processor discard its positions, because its input topic was deleted. */

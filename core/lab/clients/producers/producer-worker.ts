@@ -216,6 +216,8 @@ export class ProducerWorker {
         return this.#setAuto(command.auto);
       case 'holdAuto':
         return this.#holdAuto(command.isHeld);
+      case 'runAuto':
+        return this.#runAutoTransaction();
       case 'haltInTransaction':
         await this.#sendAutoRecords();
         await this.#requireProducer().flush();

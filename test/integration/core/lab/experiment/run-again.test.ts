@@ -217,30 +217,24 @@ test('runs an auto-send again without comparing its count, and counts the record
 });
 
 test.each([
-  ['ends', ORDERS.slice(0, 5), ORDERS, 'timing'],
-  ['is cut', ORDERS, ORDERS.toSpliced(5, 1), 'same'],
-])(
-  'does not blame a change if an auto-send gets to where its first list %s',
-  async (_, first, edited, late) => {
-    const lab = await startShop({ recordsPerTransaction: 1 });
-    await giveOrders(lab, first);
-    await lab.press('producers.startAuto', A);
-    await lab.think(2_000);
-    await giveOrders(lab, edited, 2);
-    await lab.think(2_000);
-    for (const name of ['killInTransaction', 'restart', 'stopAuto'] as const)
-      await lab.press(`producers.${name}`, A);
-    const editNumber = readSteps(lab).findLastIndex(({ call }) => call === 'producers.setRecords') + 1;
-    for (const [pauseMs, verdict] of [
-      [0, 'same'],
-      [9_000, late],
-    ] as const) {
-      const { play } = await startRerun(lab.sim, { transactionVersion: 1 });
-      const view = await play((number) => (number === editNumber ? pauseMs : 0));
-      expect(view.end?.verdict, formatPlayed(view)).toBe(verdict);
-    }
-  },
-);
+  ['ends', ORDERS.slice(0, 5), ORDERS],
+  ['is cut', ORDERS, ORDERS.toSpliced(5, 1)],
+])('keeps an auto-send from getting to where its first list %s', async (_, first, edited) => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  await giveOrders(lab, first);
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_000);
+  await giveOrders(lab, edited, 2);
+  await lab.think(2_000);
+  for (const name of ['killInTransaction', 'restart', 'stopAuto'] as const)
+    await lab.press(`producers.${name}`, A);
+  const editNumber = readSteps(lab).findLastIndex(({ call }) => call === 'producers.setRecords') + 1;
+  for (const pauseMs of [0, 9_000]) {
+    const { play } = await startRerun(lab.sim, { transactionVersion: 1 });
+    const view = await play((number) => (number === editNumber ? pauseMs : 0));
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  }
+});
 
 test.each([0, 2])('repeats an auto-send whose first record was deleted, after %i others', async (sent) => {
   const lab = await startShop({ recordsPerTransaction: 2, autoRate: 0.2 });
@@ -288,13 +282,53 @@ test('waits for an auto-send that finished its list, and counts the records afte
   expect(await readLogs(sim.lab)).toHaveLength((await readLogs(lab.sim.lab)).length);
 });
 
-test('does not blame a change if an auto-send has left more of its list for Send', async () => {
-  const lab = await startShop({ recordsPerTransaction: 6 });
+/** `wait` lets 2.5 s pass, `edit` deletes the order after the next, and `drop` the first. */
+test.each([
+  'startAuto wait wait stopAuto send commit',
+  'startAuto wait killInTransaction edit startSecondInstance wait',
+  'startAuto wait kill restart wait stopAuto send abort',
+  'startAuto wait pause startSecondInstance wait resume wait',
+  'sendTombstone commit startAuto stopAuto drop startAuto wait',
+  `startAuto ${'wait '.repeat(18)}stopAuto edit startAuto ${'wait '.repeat(5)}rewindList send commit`,
+])('sends the same records of a list at any pace (%#)', async (script) => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  const orders = Array.from({ length: 55 }, (_, index) => ({
+    ...(index > 2 && { topic: 'shop.refunds' }),
+    key: `ORD-${index}`,
+    value: `${NOTE}${index}${NOTE}`,
+    headers: [],
+  }));
+  await giveOrders(lab, orders);
+  for (const name of script.split(' ')) {
+    const position = lab.sim.lab.processes.get('A').listPosition;
+    if (name === 'wait') await lab.think(2_500);
+    else if (name === 'edit') await giveOrders(lab, orders.toSpliced(position + 1, 1), position);
+    else if (name === 'drop') await giveOrders(lab, orders.slice(1));
+    else await lab.press(`producers.${name as 'send'}`, A);
+  }
+  const logs = await readLogs(lab.sim.lab);
+  const settings = [{ ...A, key: 'linger.ms', value: '6' }];
+  for (const pauseMs of [0, 5_000]) {
+    const { sim, play } = await startRerun(lab.sim, { settings });
+    const view = await play(() => pauseMs);
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(await readLogs(sim.lab)).toEqual(logs);
+  }
+});
+
+test('gives an auto-send its timer back when the run has ended or was stopped', async () => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
   await lab.press('producers.startAuto', A);
-  await lab.think(3_000);
-  for (const name of ['stopAuto', 'send', 'commit'] as const) await lab.press(`producers.${name}`, A);
-  const view = await (await startRerun(lab.sim, { transactionVersion: 1 })).play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('timing');
+  await lab.think(2_500);
+  await lab.press('topics.create', { topic: 'shop.refunds', partitions: 1 });
+  for (const lastNumber of [3, 4]) {
+    const { sim, play, player } = await startRerun(lab.sim);
+    await play(undefined, lastNumber);
+    if (lastNumber === 3) player.stop();
+    const { listPosition } = sim.lab.processes.get('A');
+    await new StepLab(sim).think(3_500);
+    expect(sim.lab.processes.get('A').listPosition).toBe(listPosition + 3);
+  }
 });
 
 test('waits for the kill that ends an auto-send', async () => {

@@ -1,0 +1,87 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import type { LabProcess } from '../clients/producers/lab-process.ts';
+
+/**
+ * Makes each auto-send from a list get as far in a step as it did in the original. On its own timer, its position would depend on the pace
+ * of the steps, and later steps would send other records. Only the idle time between its sends is left out.
+ */
+export class AutoSends {
+  readonly #clock: Clock;
+  readonly #clients: ReadonlyMap<string, LabProcess>;
+  /** The clients whose auto-send was on before the step. In the original, a last send can have crossed the command that ended it. */
+  #wereOn: readonly LabProcess[] = [];
+  /** The monotonic time at which a client's next send is due although it is busy. It is infinite during a send. */
+  readonly #dueAtMs = new Map<LabProcess, number>();
+
+  constructor(clock: Clock, clients: ReadonlyMap<string, LabProcess>) {
+    this.#clock = clock;
+    this.#clients = clients;
+  }
+
+  /** Stops the timers of the auto-sends that a step has a position for. Call it before the step, and again for the clients that it starts. */
+  hold(step: ExperimentStep): void {
+    for (const { client } of this.#list(step)) client.setAutoDriven(true);
+  }
+
+  /** Notes the auto-sends that are on before a step. */
+  begin(step: ExperimentStep): void {
+    this.#wereOn = [...this.#clients.values()].filter(isOn);
+    this.hold(step);
+  }
+
+  /** Gives the other auto-sends their timers back, or all of them without a step. */
+  release(step?: ExperimentStep): void {
+    for (const [letter, client] of this.#clients)
+      if (!step?.autoSends?.some(({ process }) => process === letter)) client.setAutoDriven(false);
+  }
+
+  /** Begins the sends that are due. */
+  advance(step: ExperimentStep): void {
+    const nowMs = this.#clock.monotonicMs();
+    for (const { client, position } of this.#list(step)) {
+      const dueAtMs = this.#dueAtMs.get(client) ?? nowMs;
+      if (!this.#mustSend(client, position) || (client.isBusy && nowMs < dueAtMs)) continue;
+      const { transactionsPerSecond, autoRate = 1 } = client.settings;
+      this.#dueAtMs.set(client, Infinity);
+      void client
+        .command({ kind: 'runAuto' })
+        .catch(() => undefined)
+        .then(() => this.#dueAtMs.set(client, nowMs + 1000 / (transactionsPerSecond || autoRate)));
+    }
+  }
+
+  /** Returns true while an auto-send has yet to begin or finish a send of this step. */
+  isBehind(step: ExperimentStep): boolean {
+    return this.#list(step).some(
+      ({ client, position, isSending }) => this.#mustSend(client, position) || (client.isBusy && !isSending),
+    );
+  }
+
+  /** Returns the clients that are at another position than at the end of this step in the original. */
+  listMisplaced(step: ExperimentStep): LabProcess[] {
+    return this.#list(step).flatMap(({ client, position }) =>
+      client.state === 'running' && client.listPosition !== position ? client : [],
+    );
+  }
+
+  #mustSend(client: LabProcess, position: number): boolean {
+    const { state, settings, listPosition } = client;
+    return (
+      state === 'running' &&
+      (isOn(client) || this.#wereOn.includes(client)) &&
+      listPosition < Math.min(position, settings.list?.count ?? 0)
+    );
+  }
+
+  #list({ autoSends = [] }: ExperimentStep) {
+    return autoSends.flatMap((each) => {
+      const client = this.#clients.get(each.process);
+      return client ? { ...each, client } : [];
+    });
+  }
+}
+
+function isOn({ settings }: LabProcess): boolean {
+  return settings.transactionsPerSecond > 0;
+}
