@@ -101,3 +101,12 @@ export function applyChange(
   const { [key]: _, ...others } = config;
   return { ...settings, config: value === null ? others : { ...others, [key]: value } };
 }
+
+/** Returns the auto-sends of a step that has gone on for longer. One that has ended meanwhile keeps its last position. */
+export function continueAutoSends(
+  earlier: ExperimentStep['autoSends'] = [],
+  later: ExperimentStep['autoSends'] = [],
+): ExperimentStep['autoSends'] {
+  const latest = [...new Map([...earlier, ...later].map((each) => [each.process, each])).values()];
+  return latest.length > 0 ? latest : undefined;
+}

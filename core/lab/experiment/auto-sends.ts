@@ -2,6 +2,9 @@ import type { Clock } from '#core/base/clock.ts';
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
 
+/** How long an auto-send waits for a step's own work, which can in turn wait for it. */
+const HEAD_START_MS = 5_000;
+
 /**
  * Makes each auto-send from a list get as far in a step as it did in the original. On its own timer, its position would depend on the pace
  * of the steps, and later steps would send other records. Only the idle time between its sends is left out.
@@ -11,6 +14,7 @@ export class AutoSends {
   readonly #clients: ReadonlyMap<string, LabProcess>;
   /** The clients whose auto-send was on before the step. In the original, a last send can have crossed the command that ended it. */
   #wereOn: readonly LabProcess[] = [];
+  #beganAtMs = 0;
   /** The monotonic time at which a client's next send is due although it is busy. It is infinite during a send. */
   readonly #dueAtMs = new Map<LabProcess, number>();
 
@@ -26,6 +30,7 @@ export class AutoSends {
 
   /** Notes the auto-sends that are on before a step. */
   begin(step: ExperimentStep): void {
+    this.#beganAtMs = this.#clock.monotonicMs();
     this.#wereOn = [...this.#clients.values()].filter(isOn);
     this.hold(step);
   }
@@ -36,9 +41,10 @@ export class AutoSends {
       if (!step?.autoSends?.some(({ process }) => process === letter)) client.setAutoDriven(false);
   }
 
-  /** Begins the sends that are due. */
-  advance(step: ExperimentStep): void {
+  /** Begins the sends that are due. The step's own work comes first, because it can be what fences an auto-send. */
+  advance(step: ExperimentStep, isQuiet: boolean): void {
     const nowMs = this.#clock.monotonicMs();
+    if (!isQuiet && nowMs < this.#beganAtMs + HEAD_START_MS) return;
     for (const { client, position } of this.#list(step)) {
       const dueAtMs = this.#dueAtMs.get(client) ?? nowMs;
       if (!this.#mustSend(client, position) || (client.isBusy && nowMs < dueAtMs)) continue;

@@ -12,19 +12,17 @@ import type { OutcomeTracker } from './outcome-tracker.ts';
 type ObservedLab = Pick<LabContext, 'cluster' | 'history' | 'processes'>;
 type Followed = Pick<OutcomeTracker, 'clients' | 'automatic' | 'automaticTopics'>;
 
-/** Returns where the auto-sends from lists are. A fenced one counts only in the step in which its last send was rejected. */
+/** Returns where the auto-sends from lists are that were on during a step, apart from those that were fenced before it. */
 export function listAutoSends(
   { processes }: ObservedLab,
   { clients, automatic }: Followed,
-  previous: ExperimentStep | undefined,
+  fencedIds: readonly string[],
 ): ExperimentStep['autoSends'] {
-  const found = processes.all().flatMap(({ id, label, state, settings, listPosition, isSending }) => {
-    const { position = listPosition } = previous?.autoSends?.find(({ process }) => process === label) ?? {};
-    const hasEnded = state === 'dead' || (state === 'fenced' && position === listPosition);
+  return processes.all().flatMap(({ id, label, state, settings, listPosition, isSending }) => {
     const isFollowed = clients.has(id) && automatic.has(id) && settings.list !== undefined;
+    const hasEnded = state === 'dead' || (state === 'fenced' && fencedIds.includes(id));
     return isFollowed && !hasEnded ? { process: label, position: listPosition, isSending } : [];
   });
-  return found.length > 0 ? found : undefined;
 }
 
 /** Returns the waiting messages of some clients, oldest first, each with the name that a step gives it. */

@@ -385,8 +385,7 @@ export class Player implements Rerun {
     const hasSettled = await this.#waitUntil(
       (isQuiet) => {
         if (this.#deliverUnnamed(step)) return false;
-        // The step's own work comes first, as it does on a slow timer. It can be what fences the auto-send.
-        if (isQuiet) this.#autoSends.advance(step);
+        this.#autoSends.advance(step, isQuiet);
         return (
           !isBehind() &&
           isReached() &&

@@ -7,7 +7,11 @@ import {
   type Omission,
   STEP_ITEMS_MAX,
 } from '#core/lab-api/experiment/experiment.ts';
-import { findLaunched, findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
+import {
+  continueAutoSends,
+  findLaunched,
+  findStepList,
+} from '#core/lab-api/experiment/experiment-clients.ts';
 import { addOutcomes, isSameOutcome, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import type { StepAction, StepCall, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
@@ -80,6 +84,8 @@ export class Recorder {
   #lastEntry: Entry | undefined;
   /** The clients whose timeouts the latest step skips to. */
   #skipping: readonly string[] = [];
+  /** The clients that were fenced when the latest step began. */
+  #fencedIds: readonly string[] = [];
   #isClosed = false;
 
   constructor(lab: Pick<LabContext, 'clock' | 'cluster' | 'history' | 'processes'>) {
@@ -201,6 +207,7 @@ export class Recorder {
       this.#lastEntry = history.listEntries().at(-1);
     }
     this.#endStep(timedOutId);
+    this.#fencedIds = processes.all().flatMap(({ id, state }) => (state === 'fenced' ? id : []));
     const actors = processes.all().filter(({ id }) => processIds.includes(id));
     const step = this.#createStep(action, dateTopics(cluster, listTopicNames(action, actors)));
     const launched = findLaunched(action, actors[0]?.settings);
@@ -283,7 +290,10 @@ export class Recorder {
     step.waiting = listWaiting(this.#lab, this.tracker)
       .slice(0, STEP_ITEMS_MAX)
       .map(({ message }) => message);
-    step.autoSends = listAutoSends(this.#lab, this.tracker, this.#steps.at(-2));
+    step.autoSends = continueAutoSends(
+      step.autoSends,
+      listAutoSends(this.#lab, this.tracker, this.#fencedIds),
+    );
     step.outOfSync = outOfSync.length > 0 ? outOfSync : undefined;
     step.busy = this.findBusy(timedOutId);
   }
@@ -357,7 +367,7 @@ export class Recorder {
       Object.assign(previous, {
         outcome: addOutcomes(previous.outcome, outcome),
         waiting,
-        autoSends,
+        autoSends: continueAutoSends(previous.autoSends, autoSends),
         outOfSync,
         busy,
       });

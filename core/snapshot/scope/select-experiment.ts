@@ -9,7 +9,7 @@ import type {
   ExperimentView,
   Omission,
 } from '#core/lab-api/experiment/experiment.ts';
-import { listActors } from '#core/lab-api/experiment/experiment-clients.ts';
+import { continueAutoSends, listActors } from '#core/lab-api/experiment/experiment-clients.ts';
 import { addOutcomes } from '#core/lab-api/experiment/outcome.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { formatExperiment, parseExperiment } from '../archive/stored-experiment.ts';
@@ -108,7 +108,8 @@ class StepSelector {
   /** Lets the last kept step's auto-sends get as far as they did in a step that is left out, unless that step ends the experiment. */
   #continueAutoSends(step: ExperimentStep): void {
     const last = this.#kept.at(-1);
-    if (last && !hasEffect(step)) this.#kept.splice(-1, 1, { ...last, autoSends: step.autoSends });
+    if (last === undefined || hasEffect(step)) return;
+    this.#kept.splice(-1, 1, { ...last, autoSends: continueAutoSends(last.autoSends, step.autoSends) });
   }
 
   /** Gives the time of a step that is left out to the last kept one, if it only finished that one's work. Returns true if so. */

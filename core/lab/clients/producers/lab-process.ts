@@ -173,9 +173,13 @@ export class LabProcess implements ProcessListener {
       (!this.#isWaiting && (this.#state === 'starting' || (this.#state === 'running' && hasWork)))
     );
   }
-  /** True while it is busy, or has a transaction that has not ended. */
+  /** True while it is busy, or has unacknowledged records or a transaction that has not ended. */
   get isSending(): boolean {
-    return this.isBusy || (this.#reportedState?.state.endsWith('_TRANSACTION') ?? false);
+    return (
+      this.isBusy ||
+      this.#pendingRecords > 0 ||
+      (this.#reportedState?.state.endsWith('_TRANSACTION') ?? false)
+    );
   }
   /** True from the start of `killInTransaction` until the process has exited. */
   get isHalting(): boolean {

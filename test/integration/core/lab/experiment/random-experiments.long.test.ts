@@ -1,12 +1,15 @@
 /** A random run that is run again has the same logs, and is never called different. `RERUN_SEEDS=1-500` runs more seeds. */
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import {
   formatPlayed,
   pressAtRandom,
   readLogs,
   startRerun,
 } from '../../../../support/lab/experiment-user.ts';
+import { setList } from '../../../../support/lab/set-list.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { sample } from '../../../../support/sample.ts';
 
@@ -36,3 +39,40 @@ test.each(sample(SEEDS, { long: 2 }))('does not call a hasty run different (seed
   const view = await (await startRerun(original)).play();
   expect(['same', 'timing'], formatPlayed(view)).toContain(view.end?.verdict);
 });
+
+/** The fixed seeds fence an auto-send at once, refuse a command after its end, step it, and make a processor wait for it. */
+test.each([...new Set([30, 61, 203, 241, ...sample(SEEDS, { long: 1 })])])(
+  'does not blame a change for an auto-send (seed %i)',
+  async (seed) => {
+    const original = await SimLab.start(seed % 5 === 1 ? 3 : 1);
+    const { lab } = original;
+    const calls = createLabHandlers(lab);
+    const call: Parameters<typeof setList>[0] = async (name, input) => calls[name](input as never) as never;
+    const random = new SeededRandom(seed);
+    const orders = Array.from({ length: 100 }, (_, index) => ({
+      topic: index % 7 < 3 ? 'shop.orders' : 'shop.refunds',
+      key: `ORD-${index}`,
+      value: `{"order":${index}}`,
+      headers: [],
+    }));
+    const think = () => original.settle(sleep(lab.clock, THINK_MS + 100));
+    await pressAtRandom(lab, seed, 20, async () => {
+      await think();
+      const letter = random.nextInt(2) === 0 || lab.processes.all().length < 2 ? 'A' : 'B';
+      const { id, settings, state, isAtListEnd } = lab.processes.get(letter);
+      if (state !== 'running' || random.nextInt(2) === 0) return;
+      // The lab refuses a list while its broker is stopped.
+      if (!settings.list || isAtListEnd)
+        await original.settle(setList(call, id, orders).catch(() => undefined));
+      else
+        await calls[`producers.${settings.transactionsPerSecond > 0 ? 'stop' : 'start'}Auto`]({
+          process: id,
+        });
+      await think();
+    });
+    const settings = [{ process: 'A', key: 'buffer.memory', value: '33554433' }];
+    const view = await (await startRerun(original, { settings })).play();
+    // A processor that reads an auto-send can still be waiting for a timeout at its next step, which is then skipped.
+    expect(['same', 'timing', 'incomplete'], formatPlayed(view)).toContain(view.end?.verdict);
+  },
+);
