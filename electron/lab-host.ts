@@ -18,17 +18,17 @@ import {
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import { showMessageBox } from './error-dialogs.ts';
 import { getCurrentLabels } from './language.ts';
-import { PendingEdit } from './pending-edit.ts';
+import { PageEdits } from './page-edits.ts';
 import { announceQuit } from './single-instance.ts';
 import { exitWithoutFallback, monitorStartup, showStartFailure } from './startup.ts';
 import { terminationSignal } from './termination.ts';
 
 /** A kind of work that quitting would delete. Each value is also the key of its confirmation dialog's label. */
-type UnsavedWork = 'unsavedSearch' | 'unsavedCopy';
+type UnsavedWork = 'unsavedSearch' | 'unsavedCopy' | 'unsavedList';
 
 export class LabHost {
   readonly #running: RunningLab;
-  readonly #pendingEdit = new PendingEdit();
+  readonly #pageEdits = new PageEdits();
   #isQuitting = false;
   #isStopped = false;
 
@@ -98,9 +98,9 @@ export class LabHost {
 
   /** Keeps the window open while it stores an edit or the user decides about unsaved results, because closing it quits the application. */
   guardClosing(window: BrowserWindow): void {
-    this.#pendingEdit.follow(window.webContents);
+    this.#pageEdits.follow(window.webContents);
     window.on('close', (event) => {
-      if (this.#isStopped || (this.#listUnsaved().length === 0 && !this.#pendingEdit.exists)) return;
+      if (this.#isStopped || (this.#listUnsaved().length === 0 && !this.#pageEdits.isPending)) return;
       event.preventDefault();
       app.quit();
     });
@@ -110,19 +110,20 @@ export class LabHost {
     const unsaved: UnsavedWork[] = [];
     if (this.lab.searches?.hasOwnUnsavedResults) unsaved.push('unsavedSearch');
     if (this.lab.savedRuns?.listLostTopics().length) unsaved.push('unsavedCopy');
+    if (this.#pageEdits.isRejected) unsaved.push('unsavedList');
     return unsaved;
   }
 
   async #quit(): Promise<void> {
     if (this.#isQuitting) return;
     this.#isQuitting = true;
+    if (this.#pageEdits.isPending) await this.#pageEdits.wait();
     for (const work of this.#listUnsaved()) {
       if (await confirmDiscarding(work)) continue;
       this.#isQuitting = false;
       return;
     }
     announceQuit();
-    if (this.#pendingEdit.exists) await this.#pendingEdit.wait();
     const stopping = terminationSignal.aborted
       ? this.#running.terminate((line) => process.stderr.write(`fencepost: ${line}\n`))
       : this.#running.stop();

@@ -1,6 +1,6 @@
 /**
  * Passes the lab's MessagePort to the page and exposes the desktop-only features: paths of dropped files, native
- * dialogs, the keychain, menu commands, diagnostics, full screen, the menu language and a delay of quitting.
+ * dialogs, the keychain, menu commands, diagnostics, full screen, the menu language and the edits that quitting would lose.
  * No Electron API is exposed directly.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
@@ -33,5 +33,6 @@ contextBridge.exposeInMainWorld('fencepost', {
   onLeaveFullScreen: (listener: () => void): void =>
     void ipcRenderer.on('fencepost:leaveFullScreen', () => listener()),
   setEditPending: (isPending: boolean): void => ipcRenderer.send('fencepost:editPending', isPending),
+  setEditRejected: (isRejected: boolean): void => ipcRenderer.send('fencepost:editRejected', isRejected),
   setLanguage: (language: string): void => ipcRenderer.send('fencepost:language', language),
 });

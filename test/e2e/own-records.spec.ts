@@ -178,7 +178,8 @@ test('typing turns an auto-send off, and is stored without leaving the field', {
   await expect(stopAll).toBeVisible();
 
   // The second instance sends the records that are edited on the card of the first.
-  await text.press('Escape');
+  await page.keyboard.press('Escape');
+  await expect(editor).toBeHidden();
   await a.press('Second instance');
   await a.expectState('fenced');
   await ui.selectClient('A');
@@ -190,5 +191,21 @@ test('typing turns an auto-send off, and is stored without leaving the field', {
   await text.fill(`${orders.join('\n')}\n{"orderId":`);
   await editor.getByRole('button', { name: 'Turn it on again' }).click();
   await expect(page.getByText(/^Line 501/), 'in the editor, and as the refusal').toHaveCount(2);
+  await expect(stopAll).toBeHidden();
+
+  // A restart would continue the auto-send of an instance that is no longer running.
+  await text.fill(orders.join('\n'));
+  await editor.getByRole('button', { name: 'Turn it on again' }).click();
+  await expect(editor).not.toContainText('turned auto-send off');
+  await a.press('Kill');
+  await ui.selectClient('B');
+  const b = new ProcessCard(page, 'B');
+  await b.nextRecord.click();
+  await expect(b.editor.getByRole('status')).toHaveText('500 records');
+  await b.editor.getByLabel('Text of the list').fill(orders.slice(0, -1).join('\n'));
+  await expect(b.editor.getByRole('status')).toHaveText('499 records');
+  await ui.selectClient('A');
+  await a.press('Restart');
+  await a.expectState('running');
   await expect(stopAll).toBeHidden();
 });

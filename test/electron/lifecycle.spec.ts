@@ -141,7 +141,7 @@ async function expectQuit({ app }: DesktopWindow, action: () => Promise<void>): 
   await expect.poll(() => processes.filter(isProcessAlive)).toEqual([]);
 }
 
-test('keeps an edit of a list that is typed just before the window is closed', async ({ desktop }) => {
+test('keeps an edit that is typed just before the window is closed, or asks first', async ({ desktop }) => {
   const first = await desktop.start();
   await first.labPage.openSandbox();
   const a = await first.labPage.addProducer();
@@ -151,11 +151,28 @@ test('keeps an edit of a list that is typed just before the window is closed', a
   await expectQuit(first, () =>
     first.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close()),
   );
-  const { labPage, page } = await desktop.start();
+  const second = await desktop.start();
+  const { labPage, page } = second;
   await labPage.openSandbox();
   const restored = new ProcessCard(page, 'A');
   await restored.press('Restart');
   await expect(restored.nextRecord).toHaveText('next ORD-7');
+
+  await second.stubMessageBoxes();
+  await restored.nextRecord.click();
+  const text = restored.editor.getByLabel('Text of the list');
+  await expect(text).toHaveValue(/ORD-7/);
+  await text.fill('{"key":"ORD-8","value":');
+  const question = 'Your last edit of a list is not stored';
+  await second.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+  await second.answerMessageBox(question, 'Cancel');
+  await text.press('Escape');
+  await expect(page.getByText('Your last edit has a mistake')).toBeVisible();
+  await second.app.evaluate((electron) => electron.app.quit());
+  await Promise.all([
+    second.app.waitForEvent('close'),
+    second.answerMessageBox(question, 'Discard and Quit'),
+  ]);
 });
 
 test('quitting during a snapshot export removes the partial file and shuts the broker down cleanly', {

@@ -48,6 +48,7 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', {
         'saveDiagnostics',
         'saveText',
         'setEditPending',
+        'setEditRejected',
         'setLanguage',
         'setPresenting',
         'showInFolder',

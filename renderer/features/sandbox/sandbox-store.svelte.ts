@@ -8,6 +8,7 @@ import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type { ConsumerSettings, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { HeadlineView, MomentName } from '#core/lab-api/views/moment-views.ts';
+import { desktop } from '../../app/connection/desktop.ts';
 import { combineKnown, loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
@@ -67,6 +68,7 @@ export class SandboxStore {
       [],
       async (ref) => (await session.call('clients.external', ref)).value,
     );
+    $effect(() => desktop?.setEditRejected(this.#hasRejectedList));
     let expiresAtMs: number | undefined = $state();
     this.headline = new SourceView<HeadlineView>(
       source.cluster,
@@ -237,6 +239,15 @@ export class SandboxStore {
   findDraft(processId: string): ListDraft | undefined {
     const { draft, base } = this.#drafts.get(processId) ?? {};
     return base === this.#identifyRecords(processId) ? draft : undefined;
+  }
+
+  /** True while a producer has a list with a mistake, which only this page has. */
+  get #hasRejectedList(): boolean {
+    const editor = this.recordsEditor;
+    if (editor?.problem && editor.draft) return true;
+    return [...this.#drafts].some(
+      ([id, { draft }]) => draft && id !== editor?.processId && this.findDraft(id),
+    );
   }
 
   /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported, and a list is kept for correction. */

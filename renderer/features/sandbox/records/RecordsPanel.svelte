@@ -56,8 +56,11 @@
     editor.choose({ mode: 'pattern' });
   }
 
-  async function restartAutoSends({ stoppedIds }: RecordsEditor): Promise<void> {
-    for (const id of stoppedIds) if (!(await sandbox.useRecords({ id }, 'producers.startAuto'))) return;
+  async function restartAutoSends({ stoppedIds }: RecordsEditor, button: HTMLElement): Promise<void> {
+    // The button disappears, and Escape must still reach the panel.
+    button.closest<HTMLElement>('[role="dialog"]')?.focus();
+    for (const id of stoppedIds.toReversed())
+      if (!(await sandbox.useRecords({ id }, 'producers.startAuto'))) return;
   }
 
   /** A browser asks before it leaves, which gives the edit time. The desktop application waits by itself. */
@@ -144,7 +147,11 @@
     {#if editor.stoppedIds.length > 0}
       <p class="note" aria-live="polite">
         {t('compose.autoStopped')}
-        <button type="button" class="link" onclick={() => void restartAutoSends(editor)}>
+        <button
+          type="button"
+          class="link"
+          onclick={(event) => void restartAutoSends(editor, event.currentTarget)}
+        >
           {t('compose.restartAuto')}
         </button>
       </p>

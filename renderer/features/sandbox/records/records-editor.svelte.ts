@@ -160,10 +160,8 @@ export class RecordsEditor {
   async #stopAutoSend(): Promise<void> {
     const { session, labStore } = this.#labWindow;
     const own = labStore.findProcess(this.processId);
-    if (!own) return;
-    const others = labStore.autoProducers.filter((each) => each.id !== own.id && isInstanceOf(own, each));
-    const ids = [own, ...others].flatMap(({ id, settings }) =>
-      settings.transactionsPerSecond > 0 ? id : [],
+    const ids = labStore.sandboxProcesses.flatMap((each) =>
+      own && isInstanceOf(own, each) && each.settings.transactionsPerSecond > 0 ? each.id : [],
     );
     if (ids.length === 0) return;
     await Promise.all(ids.map((id) => session.call('producers.stopAuto', { process: id })));
