@@ -100,7 +100,13 @@ function explainVerdict(result: Result, detail: Detail, language: ScenarioLangua
       hasName,
       name: shorten(describeStep(step, language, hasOtherSteps(changes)), NAME_LENGTH_MAX),
     });
-  if (end?.verdict === 'same') return [formatText(language, limitSameness(changes))];
+  if (end?.verdict === 'same') {
+    const hasAutoSend = played.some(({ step }) => step.outcome.records.some((row) => row.isUncounted));
+    return [
+      formatText(language, limitSameness(changes)),
+      hasAutoSend ? formatText(language, 'exceptAutoSend') : '',
+    ];
+  }
   if (end === null || end.verdict === 'incomplete') {
     const failed = played.find(({ status, reason }) => status === 'skipped' || reason !== undefined);
     return failed ? [formatText(language, 'incomplete', { step: nameStep(failed, true) })] : [];

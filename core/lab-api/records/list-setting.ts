@@ -20,7 +20,7 @@ export const listOrigin = { name: v.pipe(v.string(), v.maxLength(1000)), reading
 export const listSetting = v.object({
   id: v.pipe(v.string(), v.regex(LIST_ID)),
   count: integerBetween(0, LIST_RECORDS_MAX),
-  /** True in a rerun, if the original's list went on with records that were not kept. Only such a list can be empty. */
+  /** True in a rerun, if the original's list went on with records that were not kept. It can then be empty. */
   isCut: v.optional(v.boolean()),
   /** The topics that its records name. */
   topics: v.pipe(v.array(topic), v.maxLength(LIST_TOPICS_MAX), v.readonly()),

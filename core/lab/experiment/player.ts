@@ -2,7 +2,7 @@ import { repeat, sleep } from '#core/base/clock.ts';
 import type { Message } from '#core/base/message.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
-import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
+import type { ExperimentStep, Outcome, RecordChange } from '#core/lab-api/experiment/experiment.ts';
 import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
 import {
@@ -19,6 +19,7 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
+import { AutoSendFates, repeatsAutoSend } from './auto-send-fates.ts';
 import { AutoSends } from './auto-sends.ts';
 import { lacksRecords } from './cut-lists.ts';
 import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
@@ -63,6 +64,7 @@ export class Player implements Rerun {
   readonly #stage: Stage;
   readonly #clients = new Map<string, LabProcess>();
   readonly #autoSends: AutoSends;
+  readonly #fates: AutoSendFates;
   readonly #played: PlayedStep[] = [];
   #playing: Promise<void> | undefined;
   /** Set while the player calls a handler, which tells the recorder at once. */
@@ -89,6 +91,7 @@ export class Player implements Rerun {
     this.plan = plan;
     this.#lab = lab;
     this.#autoSends = new AutoSends(lab.clock, this.#clients);
+    this.#fates = new AutoSendFates(plan);
     const originals = listClients(plan.experiment.steps);
     this.#stage = {
       lab,
@@ -173,6 +176,7 @@ export class Player implements Rerun {
         if (!this.#isActive) return;
         if (this.#next === undefined) {
           this.#autoSends.release();
+          if (this.#judge() === 'same') this.#compareFates();
           stateReporter.flush();
           this.#end = { verdict: this.#judge(), seq: history.last };
         }
@@ -186,12 +190,33 @@ export class Player implements Rerun {
     return status === 'skipped' ? 'incomplete' : 'same';
   }
 
+  /** Marks the step at which auto-sent records first ended in a way that only one of the runs has. */
+  #compareFates(): void {
+    const found = this.#fates.findDifference();
+    const played = found && this.#played[found.index];
+    if (!found || !played) return;
+    const { index, row, isOriginal } = found;
+    const steps = this.#played.slice(0, index + 1).map(({ step }) => step);
+    const isTiming = this.#hasOtherTiming || !this.#isChanged || !repeatsAutoSend(steps, row.process);
+    const withRow = (outcome: Outcome) => addOutcomes(outcome, { records: [row] });
+    this.#played[index] = {
+      ...played,
+      ...(isOriginal
+        ? { step: { ...played.step, outcome: withRow(played.step.outcome) } }
+        : { outcome: withRow(played.outcome) }),
+      ...(this.#hasLackedRecords
+        ? { status: 'skipped', reason: labMessage('lab.rerun.cutList') }
+        : { status: isTiming ? 'timing' : 'differs' }),
+    };
+  }
+
   #toLetter = (label: string): string | undefined =>
     [...this.#clients].findLast(([, client]) => client.label === label)?.[0];
 
   #onOutcome(change: Partial<Outcome>): void {
     if (this.#isAside) return;
     const renamed = renameClients(change, this.#toLetter);
+    this.#fates.observe(Math.max(0, this.#played.length - Number(!this.#playing)), renamed.records);
     this.#observed = addOutcomes(this.#observed, renamed);
     this.#latest = addOutcomes(this.#latest, renamed);
   }
@@ -377,8 +402,13 @@ export class Player implements Rerun {
   /** Waits for the end of a step. Returns false if the lab is still busy after the player's patience. */
   async #settle(step: ExperimentStep): Promise<boolean> {
     const lab = this.#lab;
+    // An auto-send from a list is not waited for, but driven.
+    const isAwaited = ({ process, isUncounted }: RecordChange) =>
+      !isUncounted || this.#clients.get(process)?.settings.list === undefined;
+    const isLast = this.#played.length === this.plan.steps.length - 1;
     const isReached = () =>
-      hasReached(this.#observed, this.#expected) &&
+      hasReached(this.#observed, { ...this.#expected, records: this.#expected.records.filter(isAwaited) }) &&
+      !(isLast && this.#fates.findDifference()?.isOriginal) &&
       listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
     const hasIsrs = () => hasIsrsOf(lab, step.outOfSync);
     const isBehind = () => this.#autoSends.isBehind(step);

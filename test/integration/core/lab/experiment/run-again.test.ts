@@ -2,8 +2,11 @@
 
 import { parse } from 'valibot';
 import { expect, test, vi } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
 import { UNRECORDED_COMMANDS } from '#core/lab/experiment/record-calls.ts';
 import { labContract } from '#core/lab-api/contract.ts';
+import { contrastOutcomes } from '#core/lab-api/experiment/describe-outcomes.ts';
+import { describeRerun } from '#core/lab-api/experiment/describe-rerun.ts';
 import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experiment.ts';
 import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
 import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';
@@ -11,6 +14,7 @@ import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { sandboxContract } from '#core/lab-api/sandbox-contract.ts';
 import type { BrokerCount, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
 import { formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
 import { setList } from '../../../../support/lab/set-list.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
@@ -212,6 +216,7 @@ test('runs an auto-send again without comparing its count, and counts the record
   for (const name of ['stopAuto', 'send', 'abort'] as const) await lab.press(`producers.${name}`, A);
   const view = await (await startRerun(lab.sim)).play();
   expect(view).toMatchObject({ omissions: ['autoSend'], end: { verdict: 'same' } });
+  expect(describeRerun(view, 'en').body).toContain('number of records are not compared');
   expect(view.played[2]?.outcome.records).toContainEqual(expect.objectContaining({ isUncounted: true }));
   expect(view.played.at(-1)?.outcome.records.at(-1)).not.toHaveProperty('isUncounted');
 });
@@ -314,6 +319,35 @@ test.each([
     expect(view.end?.verdict, formatPlayed(view)).toBe('same');
     expect(await readLogs(sim.lab)).toEqual(logs);
   }
+});
+
+test.each([
+  ['enable.idempotence', 'false', /Only this time.*stored twice/],
+  ['max.request.size', '100', /Originally.*stored, but not this time/],
+])('reports what another %s makes of auto-sent records', async (key, value, sentence) => {
+  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.idempotent };
+  const lab = await startShop({ transactionalId: null, recordsPerTransaction: 1, config });
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_000);
+  await lab.press('faults.add', { match: { api: 'Produce' }, action: { kind: 'loseResponse' } });
+  await lab.think(9_000);
+  await lab.press('producers.stopAuto', A);
+  expect((await (await startRerun(lab.sim)).play()).end?.verdict).toBe('same');
+  const view = await (await startRerun(lab.sim, { settings: [{ ...A, key, value }] })).play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+  const { step, outcome } = requireNonNull(findFirst(view), 'a difference');
+  expect(contrastOutcomes(step.outcome, outcome, 'en').text).toMatch(sentence);
+});
+
+test("does not call a run the same that lacks an auto-send's aborted transaction", async () => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  const action = { kind: 'delay', delayMs: 800, phase: 'response' } as const;
+  await lab.press('faults.add', { match: { api: 'Produce' }, action, when: { kind: 'always' } });
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_000);
+  for (const name of ['kill', 'restart', 'stopAuto'] as const) await lab.press(`producers.${name}`, A);
+  const view = await (await startRerun(lab.sim, { transactionVersion: 1 })).play(() => 2_000);
+  expect(view.end?.verdict, formatPlayed(view)).toBe('timing');
 });
 
 test('gives an auto-send its timer back when the run has ended or was stopped', async () => {
