@@ -24,7 +24,7 @@ import { exitWithoutFallback, monitorStartup, showStartFailure } from './startup
 import { terminationSignal } from './termination.ts';
 
 /** A kind of work that quitting would delete. Each value is also the key of its confirmation dialog's label. */
-type UnsavedWork = 'unsavedSearch' | 'unsavedCopy' | 'unsavedList';
+type UnsavedWork = 'unsavedSearch' | 'unsavedCopy' | 'unsavedEdit';
 
 export class LabHost {
   readonly #running: RunningLab;
@@ -110,7 +110,7 @@ export class LabHost {
     const unsaved: UnsavedWork[] = [];
     if (this.lab.searches?.hasOwnUnsavedResults) unsaved.push('unsavedSearch');
     if (this.lab.savedRuns?.listLostTopics().length) unsaved.push('unsavedCopy');
-    if (this.#pageEdits.isRejected) unsaved.push('unsavedList');
+    if (this.#pageEdits.isRejected) unsaved.push('unsavedEdit');
     return unsaved;
   }
 

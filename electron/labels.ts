@@ -70,9 +70,9 @@ const en = {
   unsavedCopy: 'Some logs in this temporary lab are too large to save',
   unsavedCopyDetail:
     'If you quit Fencepost, the largest logs in the sandbox are deleted and the other logs are saved. To keep all logs, press Cancel and then Export.',
-  unsavedList: 'Your last edit of a list is not stored',
-  unsavedListDetail:
-    'The list has a mistake. If you quit Fencepost, the producer keeps its earlier records. To keep the edit, press Cancel and correct it.',
+  unsavedEdit: 'Your last edit of the records is not stored',
+  unsavedEditDetail:
+    'It has a mistake. If you quit Fencepost, the producer keeps its earlier records. To keep the edit, press Cancel and correct it.',
   unsavedSearch: 'The results of your fault search are not saved',
   unsavedSearchDetail:
     'If you quit Fencepost, the search results are deleted. To keep them, press Cancel, go to Verify and press Save results.',
@@ -133,9 +133,9 @@ const ko: DesktopLabels = {
   unsavedCopy: '임시 실습 환경의 일부 로그가 너무 커서 저장할 수 없습니다',
   unsavedCopyDetail:
     'Fencepost를 종료하면 용량이 큰 로그는 삭제되고 나머지만 저장됩니다. 모두 보관하려면 취소한 뒤 내보내기를 누르세요.',
-  unsavedList: '마지막으로 고친 목록이 저장되지 않았습니다',
-  unsavedListDetail:
-    '목록에 오류가 있습니다. Fencepost를 종료하면 프로듀서에는 이전 레코드가 남습니다. 고친 내용을 보관하려면 취소한 뒤 오류를 바로잡으세요.',
+  unsavedEdit: '마지막으로 고친 레코드가 저장되지 않았습니다',
+  unsavedEditDetail:
+    '고친 내용에 오류가 있습니다. Fencepost를 종료하면 프로듀서에는 이전 레코드가 남습니다. 고친 내용을 보관하려면 취소한 뒤 오류를 바로잡으세요.',
   unsavedSearch: '장애 탐색 결과를 저장하지 않았습니다',
   unsavedSearchDetail:
     'Fencepost를 종료하면 탐색 결과가 삭제됩니다. 보관하려면 취소한 뒤 검증 화면에서 결과 저장을 누르세요.',

@@ -146,6 +146,13 @@ test('keeps an edit that is typed just before the window is closed, or asks firs
   await first.labPage.openSandbox();
   const a = await first.labPage.addProducer();
   await a.nextRecord.click();
+  const question = 'Your last edit of the records is not stored';
+  await first.stubMessageBoxes();
+  const count = a.editor.getByLabel('Records per Send');
+  await count.fill('');
+  await first.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+  await first.answerMessageBox(question, 'Cancel');
+  await count.fill('1');
   await a.editor.getByRole('radio', { name: 'List' }).click();
   await a.editor.getByLabel('Text of the list').fill('{"key":"ORD-7","value":"PAID"}');
   await expectQuit(first, () =>
@@ -163,7 +170,6 @@ test('keeps an edit that is typed just before the window is closed, or asks firs
   const text = restored.editor.getByLabel('Text of the list');
   await expect(text).toHaveValue(/ORD-7/);
   await text.fill('{"key":"ORD-8","value":');
-  const question = 'Your last edit of a list is not stored';
   await second.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
   await second.answerMessageBox(question, 'Cancel');
   await text.press('Escape');

@@ -27,7 +27,7 @@ export interface DesktopApi {
   readonly onLeaveFullScreen: (listener: () => void) => void;
   /** Makes quitting wait, for a few seconds at most, while an edit is on its way to the lab. */
   readonly setEditPending: (isPending: boolean) => void;
-  /** Makes quitting ask first, while the page has a list that could not be stored. */
+  /** Makes quitting ask first, while the page has an edit that could not be stored. */
   readonly setEditRejected: (isRejected: boolean) => void;
   /** Sets the language of the native menu and dialogs. */
   readonly setLanguage: (language: 'en' | 'ko') => void;

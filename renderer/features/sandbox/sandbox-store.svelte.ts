@@ -68,7 +68,7 @@ export class SandboxStore {
       [],
       async (ref) => (await session.call('clients.external', ref)).value,
     );
-    $effect(() => desktop?.setEditRejected(this.#hasRejectedList));
+    $effect(() => desktop?.setEditRejected(this.#hasRejectedEdit));
     let expiresAtMs: number | undefined = $state();
     this.headline = new SourceView<HeadlineView>(
       source.cluster,
@@ -241,10 +241,10 @@ export class SandboxStore {
     return base === this.#identifyRecords(processId) ? draft : undefined;
   }
 
-  /** True while a producer has a list with a mistake, which only this page has. */
-  get #hasRejectedList(): boolean {
+  /** True while there is an edit with a mistake, which only this page has. */
+  get #hasRejectedEdit(): boolean {
     const editor = this.recordsEditor;
-    if (editor?.problem && editor.draft) return true;
+    if (editor?.isRejected) return true;
     return [...this.#drafts].some(
       ([id, { draft }]) => draft && id !== editor?.processId && this.findDraft(id),
     );

@@ -84,6 +84,11 @@ export class RecordsEditor {
     return this.#timer !== undefined || this.#saveCount > 0;
   }
 
+  /** True while the lab lacks an edit because of a mistake. */
+  get isRejected(): boolean {
+    return this.problem !== undefined && this.#unsaved.size > 0;
+  }
+
   /** Continues with the `draft` of an earlier editor. */
   resume({ fileName, ...draft }: ListDraft): void {
     this.fileName = fileName;
