@@ -102,9 +102,11 @@ function explainVerdict(result: Result, detail: Detail, language: ScenarioLangua
     });
   if (end?.verdict === 'same') {
     const hasAutoSend = played.some(({ step }) => step.outcome.records.some((row) => row.isUncounted));
+    const scope = limitSameness(changes);
+    if (!hasAutoSend) return [formatText(language, scope)];
     return [
-      formatText(language, limitSameness(changes)),
-      hasAutoSend ? formatText(language, 'exceptAutoSend') : '',
+      formatText(language, scope === 'same' ? 'sameOutcomes' : scope),
+      formatText(language, 'exceptAutoSend'),
     ];
   }
   if (end === null || end.verdict === 'incomplete') {

@@ -81,7 +81,7 @@ const en = {
 
   'omission.external': 'What external programs did is not repeated.',
   'omission.autoSend':
-    'Of an auto-send, only what became of its records is compared, not their number or its errors.',
+    'An auto-send can send other numbers of records in each step. What became of them is compared for the whole run.',
   'omission.earlierData':
     'The topics start empty, without the records, transactions and offsets that they had before the first step.',
   'omission.doctor': "Doctor's abort of a transaction is not repeated.",
@@ -123,7 +123,9 @@ const en = {
   sameSteps:
     'Only the steps that both runs have are compared. Each led to the same errors, and to as many records with each status.',
   sameWrites: 'Every step led to the same records, statuses and errors. What consumers read is not compared.',
-  exceptAutoSend: "An auto-send's errors and number of records are not compared.",
+  exceptAutoSend:
+    'Auto-sent records ended in the same ways. Their number can differ, and their errors are not compared.',
+  sameOutcomes: 'The steps led to the same outcomes.',
   first: 'The runs first differ at {step}. {contrast}',
   later: 'Then {step} differs. {contrast}',
   'timeout.new': '{timeout} ran out for {process} before step {number}, in this run only.',
@@ -212,7 +214,7 @@ const ko: Record<ExperimentTextKey, string> = {
 
   'omission.external': '외부 프로그램이 한 일은 반복하지 않습니다.',
   'omission.autoSend':
-    '자동 전송은 레코드가 어떻게 되었는지만 비교하고, 레코드 수와 오류는 비교하지 않습니다.',
+    '자동 전송은 단계마다 보내는 레코드 수가 달라질 수 있습니다. 레코드가 어떻게 되었는지는 실행 전체로 비교합니다.',
   'omission.earlierData':
     '토픽은 빈 상태로 시작합니다. 첫 단계 전에 있던 레코드, 트랜잭션, 오프셋은 포함되지 않습니다.',
   'omission.doctor': '진단 화면에서 트랜잭션을 중단한 일은 반복하지 않습니다.',
@@ -252,7 +254,8 @@ const ko: Record<ExperimentTextKey, string> = {
   same: '두 실행에 차이가 없습니다. 모든 단계에서 레코드, 상태, 오류가 같았습니다.',
   sameSteps: '두 실행에 모두 있는 단계만 비교합니다. 각 단계의 오류와 상태별 레코드 수가 같았습니다.',
   sameWrites: '모든 단계에서 레코드, 상태, 오류가 같았습니다. 컨슈머가 읽은 내용은 비교하지 않습니다.',
-  exceptAutoSend: '자동 전송의 오류와 레코드 수는 비교하지 않습니다.',
+  exceptAutoSend: '자동 전송한 레코드의 결과도 같습니다. 레코드 수는 다를 수 있고, 오류는 비교하지 않습니다.',
+  sameOutcomes: '각 단계의 결과가 같았습니다.',
   first: '첫 차이는 {step}입니다. {contrast}',
   later: '{step}도 다릅니다. {contrast}',
   'timeout.new': '이번 실행에서만 {number}단계 전에 {process}의 {timeout:이/가} 지났습니다.',

@@ -1,60 +1,117 @@
 import type { ExperimentStep, RecordChange } from '#core/lab-api/experiment/experiment.ts';
 import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
+import { addOutcomes, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import type { RerunPlan } from './rerun.ts';
 
-/** Where some of a producer's auto-sent records first ended in one way, and how many end so now. */
-interface Fate {
-  /** The index of a played step. */
+/** The rows of each played step. */
+type Run = (readonly RecordChange[])[];
+
+/** Where the fates of two runs' auto-sent records first differ. */
+export interface FateDifference {
+  /** The index of the played step at which it begins. */
   readonly index: number;
-  readonly row: RecordChange;
-  count: number;
+  /** That step's rows with those fates, in the original and now. */
+  readonly original: readonly RecordChange[];
+  readonly observed: readonly RecordChange[];
+  /** True if the original has more records with one of them. */
+  readonly isMissing: boolean;
+  /** False if the moments of the sends can explain it. */
+  readonly isCertain: boolean;
 }
 
 /**
- * Compares what became of auto-sent records in two whole runs: whether a producer has any that are stored, committed, aborted, lost or
- * duplicated. Their number in each step depends on timing, and so does a processor's share of them.
+ * Compares what became of the producers' auto-sent records in two whole runs, because the step in which a record falls depends on timing.
+ * A record's fate is its status, and whether it is duplicated.
  */
 export class AutoSendFates {
+  readonly #steps: readonly ExperimentStep[];
   readonly #producers: ReadonlySet<string>;
-  readonly #original = new Map<string, Fate>();
-  readonly #observed = new Map<string, Fate>();
+  readonly #original: Run;
+  readonly #observed: Run;
 
   constructor({ experiment, steps }: RerunPlan) {
     const producers = listClients(experiment.steps).filter(({ settings }) => !settings.consumer);
     this.#producers = new Set(producers.map(({ process }) => process));
-    for (const [index, { step }] of steps.entries()) this.#add(this.#original, index, step.outcome.records);
+    this.#steps = steps.map(({ step }) => step);
+    this.#original = this.#steps.map(({ outcome }) => this.#select(outcome.records));
+    this.#observed = steps.map(() => []);
   }
 
   /** Adds the rows of this run that came at or after a step. */
   observe(index: number, rows: readonly RecordChange[]): void {
-    this.#add(this.#observed, index, rows);
+    const earlier = { ...NO_OUTCOME, records: this.#observed[index] ?? [] };
+    this.#observed[index] = addOutcomes(earlier, { records: this.#select(rows) }).records;
   }
 
-  /** Returns the first fate that only one run has, with its row as a counted one. */
-  findDifference(): (Omit<Fate, 'count'> & { readonly isOriginal: boolean }) | undefined {
-    const listOwn = (own: Map<string, Fate>, other: Map<string, Fate>) =>
-      [...own].flatMap(([key, { index, row, count }]) =>
-        count > 0 && (other.get(key)?.count ?? 0) <= 0
-          ? { index, row: { ...row, isUncounted: false }, isOriginal: own === this.#original }
-          : [],
-      );
-    const fates = [...listOwn(this.#original, this.#observed), ...listOwn(this.#observed, this.#original)];
-    return fates.sort((a, b) => a.index - b.index)[0];
+  /**
+   * Returns the first difference. If both runs sent the same records, their numbers are compared, for all instances together. Otherwise
+   * only whether a producer has any with a fate is.
+   */
+  findDifference(hasSameSteps: boolean): FateDifference | undefined {
+    const rows = [...this.#original, ...this.#observed].flat();
+    const letters = [...new Set(rows.map(({ process }) => process))];
+    const isExact = hasSameSteps && letters.every((letter) => repeatsAutoSend(this.#steps, letter));
+    const toKey = ({ process, status, copies }: RecordChange) =>
+      [isExact || process, status, copies > 1].join(' ');
+    const differences = [...new Map(rows.map((row) => [toKey(row), row]))].flatMap(([key, row]) => {
+      const pick = (run: Run) => run.map((each) => each.filter((other) => toKey(other) === key));
+      const [original, observed] = [pick(this.#original), pick(this.#observed)];
+      const [was, is] = [accumulate(original, isExact), accumulate(observed, isExact)];
+      const shortfall = (was.at(-1) ?? 0) - (is.at(-1) ?? 0);
+      if (shortfall === 0) return [];
+      const index = was.findLastIndex((count, at) => count === is[at]) + 1;
+      const isMissing = shortfall > 0;
+      // Every auto-send sends at least once in such a step, which is enough to store a record, and to meet a fault.
+      const isUsual = row.copies <= 1 && (row.status === 'stored' || row.status === 'committed');
+      const hasNone = !this.#observed.flat().some(({ process }) => process === row.process);
+      const isCertain =
+        repeatsAutoSend(this.#steps.slice(0, index + 1), row.process) ||
+        (isMissing ? isUsual && hasNone : this.#steps[index]?.call === 'faults.add');
+      return {
+        index,
+        original: original[index] ?? [],
+        observed: observed[index] ?? [],
+        isMissing,
+        isCertain,
+      };
+    });
+    if (differences.length === 0) return undefined;
+    const index = Math.min(...differences.map((each) => each.index));
+    const first = differences.filter((each) => each.index === index);
+    return {
+      index,
+      original: first.flatMap(({ original }) => original),
+      observed: first.flatMap(({ observed }) => observed),
+      isMissing: first.some(({ isMissing }) => isMissing),
+      isCertain: first.some(({ isCertain }) => isCertain),
+    };
   }
 
-  #add(fates: Map<string, Fate>, index: number, rows: readonly RecordChange[]): void {
-    for (const row of rows) {
-      if (!row.isUncounted || row.status === 'open' || !this.#producers.has(row.process)) continue;
-      const key = [row.process, row.status, row.copies > 1].join(' ');
-      const fate = fates.get(key) ?? { index, row, count: 0 };
-      fate.count += row.count;
-      fates.set(key, fate);
-    }
+  #select(rows: readonly RecordChange[]): RecordChange[] {
+    return rows.filter((row) => row.isUncounted && row.status !== 'open' && this.#producers.has(row.process));
   }
 }
 
+/** Returns the number of records after each step, or else 1 for any. */
+function accumulate(run: Run, isExact: boolean): number[] {
+  let total = 0;
+  return run.map((rows) => {
+    for (const { count } of rows) total += count;
+    return isExact ? total : Number(total > 0);
+  });
+}
+
 /** Returns true if these steps repeat a producer's auto-send exactly: it is from a list, and no step began in the middle of a send. */
-export function repeatsAutoSend(steps: readonly ExperimentStep[], letter: string): boolean {
-  const ends = steps.flatMap(({ autoSends = [] }) => autoSends.filter(({ process }) => process === letter));
-  return ends.length > 0 && !ends.some(({ isSending }) => isSending);
+function repeatsAutoSend(steps: readonly ExperimentStep[], letter: string): boolean {
+  const findEnd = ({ autoSends }: ExperimentStep) => autoSends?.find(({ process }) => process === letter);
+  const hasSent = ({ outcome }: ExperimentStep) =>
+    outcome.records.some((row) => row.process === letter && row.isUncounted && row.count > 0);
+  return (
+    steps.some(findEnd) &&
+    steps.every((step) => {
+      const end = findEnd(step);
+      // Records without a position came from a pattern, or from a send that a kill cut off.
+      return end ? !end.isSending : !hasSent(step) || /killInTransaction|restart/.test(step.call);
+    })
+  );
 }

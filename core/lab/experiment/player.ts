@@ -19,7 +19,7 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
-import { AutoSendFates, repeatsAutoSend } from './auto-send-fates.ts';
+import { AutoSendFates, type FateDifference } from './auto-send-fates.ts';
 import { AutoSends } from './auto-sends.ts';
 import { lacksRecords } from './cut-lists.ts';
 import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
@@ -190,20 +190,27 @@ export class Player implements Rerun {
     return status === 'skipped' ? 'incomplete' : 'same';
   }
 
-  /** Marks the step at which auto-sent records first ended in a way that only one of the runs has. */
+  #findOtherFate(): FateDifference | undefined {
+    return this.#fates.findDifference(this.plan.changes.unticked.length + this.#addedCount === 0);
+  }
+
+  /** Marks the step from which auto-sent records ended differently, and counts them there. */
   #compareFates(): void {
-    const found = this.#fates.findDifference();
+    const found = this.#findOtherFate();
     const played = found && this.#played[found.index];
     if (!found || !played) return;
-    const { index, row, isOriginal } = found;
-    const steps = this.#played.slice(0, index + 1).map(({ step }) => step);
-    const isTiming = this.#hasOtherTiming || !this.#isChanged || !repeatsAutoSend(steps, row.process);
-    const withRow = (outcome: Outcome) => addOutcomes(outcome, { records: [row] });
-    this.#played[index] = {
+    const count = (outcome: Outcome, rows: readonly RecordChange[]): Outcome => ({
+      ...outcome,
+      records: [
+        ...outcome.records.filter(({ isUncounted }) => !isUncounted),
+        ...rows.map(({ isUncounted: _, ...row }) => row),
+      ],
+    });
+    const isTiming = this.#hasOtherTiming || !this.#isChanged || !found.isCertain;
+    this.#played[found.index] = {
       ...played,
-      ...(isOriginal
-        ? { step: { ...played.step, outcome: withRow(played.step.outcome) } }
-        : { outcome: withRow(played.outcome) }),
+      step: { ...played.step, outcome: count(played.step.outcome, found.original) },
+      outcome: count(played.outcome, found.observed),
       ...(this.#hasLackedRecords
         ? { status: 'skipped', reason: labMessage('lab.rerun.cutList') }
         : { status: isTiming ? 'timing' : 'differs' }),
@@ -408,7 +415,7 @@ export class Player implements Rerun {
     const isLast = this.#played.length === this.plan.steps.length - 1;
     const isReached = () =>
       hasReached(this.#observed, { ...this.#expected, records: this.#expected.records.filter(isAwaited) }) &&
-      !(isLast && this.#fates.findDifference()?.isOriginal) &&
+      !(isLast && this.#findOtherFate()?.isMissing) &&
       listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
     const hasIsrs = () => hasIsrsOf(lab, step.outOfSync);
     const isBehind = () => this.#autoSends.isBehind(step);

@@ -40,8 +40,11 @@ test.each(sample(SEEDS, { long: 2 }))('does not call a hasty run different (seed
   expect(['same', 'timing'], formatPlayed(view)).toContain(view.end?.verdict);
 });
 
-/** The fixed seeds fence an auto-send at once, refuse a command after its end, step it, and make a processor wait for it. */
-test.each([...new Set([30, 61, 203, 241, ...sample(SEEDS, { long: 1 })])])(
+/** These keep their patterns, whose first send meets a fault. */
+const PATTERN_SEEDS = [27, 63];
+
+/** The other fixed seeds fence an auto-send at once, refuse a command after its end, step it, and make a processor wait for it. */
+test.each([...new Set([...PATTERN_SEEDS, 30, 61, 203, 241, ...sample(SEEDS, { long: 1 })])])(
   'does not blame a change for an auto-send (seed %i)',
   async (seed) => {
     const original = await SimLab.start(seed % 5 === 1 ? 3 : 1);
@@ -62,7 +65,7 @@ test.each([...new Set([30, 61, 203, 241, ...sample(SEEDS, { long: 1 })])])(
       const { id, settings, state, isAtListEnd } = lab.processes.get(letter);
       if (state !== 'running' || random.nextInt(2) === 0) return;
       // The lab refuses a list while its broker is stopped.
-      if (!settings.list || isAtListEnd)
+      if (!(settings.list || PATTERN_SEEDS.includes(seed)) || isAtListEnd)
         await original.settle(setList(call, id, orders).catch(() => undefined));
       else
         await calls[`producers.${settings.transactionsPerSecond > 0 ? 'stop' : 'start'}Auto`]({

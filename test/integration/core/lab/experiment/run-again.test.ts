@@ -10,6 +10,7 @@ import { describeRerun } from '#core/lab-api/experiment/describe-rerun.ts';
 import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experiment.ts';
 import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
 import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';
+import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { sandboxContract } from '#core/lab-api/sandbox-contract.ts';
 import type { BrokerCount, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
@@ -216,7 +217,7 @@ test('runs an auto-send again without comparing its count, and counts the record
   for (const name of ['stopAuto', 'send', 'abort'] as const) await lab.press(`producers.${name}`, A);
   const view = await (await startRerun(lab.sim)).play();
   expect(view).toMatchObject({ omissions: ['autoSend'], end: { verdict: 'same' } });
-  expect(describeRerun(view, 'en').body).toContain('number of records are not compared');
+  expect(describeRerun(view, 'en').body).toContain('their errors are not compared');
   expect(view.played[2]?.outcome.records).toContainEqual(expect.objectContaining({ isUncounted: true }));
   expect(view.played.at(-1)?.outcome.records.at(-1)).not.toHaveProperty('isUncounted');
 });
@@ -322,18 +323,24 @@ test.each([
 });
 
 test.each([
-  ['enable.idempotence', 'false', /Only this time.*stored twice/],
-  ['max.request.size', '100', /Originally.*stored, but not this time/],
-])('reports what another %s makes of auto-sent records', async (key, value, sentence) => {
+  ['list', 'enable.idempotence', 'false', /stored twice/],
+  ['list', 'max.request.size', '1000', /Originally.*stored/],
+  ['pattern', 'enable.idempotence', 'false', /stored twice/],
+  ['pattern', 'max.request.size', '10', /Originally.*stored/],
+])('reports what becomes of an auto-sent %s with another %s', async (kind, key, value, sentence) => {
   const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.idempotent };
   const lab = await startShop({ transactionalId: null, recordsPerTransaction: 1, config });
+  if (kind === 'pattern')
+    await lab.press('producers.setRecords', { ...A, records: { template: DEFAULT_TEMPLATE } });
+  else await giveOrders(lab, ORDERS.with(1, { key: 'ORD-0', value: NOTE.repeat(20), headers: [] }));
   await lab.press('producers.startAuto', A);
   await lab.think(2_000);
   await lab.press('faults.add', { match: { api: 'Produce' }, action: { kind: 'loseResponse' } });
   await lab.think(9_000);
-  await lab.press('producers.stopAuto', A);
-  expect((await (await startRerun(lab.sim)).play()).end?.verdict).toBe('same');
-  const view = await (await startRerun(lab.sim, { settings: [{ ...A, key, value }] })).play();
+  const play = async (change: { key: string; value: string }) =>
+    (await startRerun(lab.sim, { settings: [{ ...A, ...change }] })).play();
+  expect((await play({ key: 'linger.ms', value: '6' })).end?.verdict).toBe('same');
+  const view = await play({ key, value });
   expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
   const { step, outcome } = requireNonNull(findFirst(view), 'a difference');
   expect(contrastOutcomes(step.outcome, outcome, 'en').text).toMatch(sentence);
