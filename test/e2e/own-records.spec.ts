@@ -190,7 +190,7 @@ test('typing turns an auto-send off, and is stored without leaving the field', {
   await expect(stopAll).toBeHidden();
   await text.fill(`${orders.join('\n')}\n{"orderId":`);
   await editor.getByRole('button', { name: 'Turn it on again' }).click();
-  await expect(page.getByText(/^Line 501/), 'in the editor, and as the refusal').toHaveCount(2);
+  await expect(page.getByText(/^Line 501/), 'in the editor, and as the button’s error').toHaveCount(2);
   await expect(stopAll).toBeHidden();
 
   // A restart would continue the auto-send of an instance that is no longer running.

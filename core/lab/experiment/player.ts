@@ -146,6 +146,10 @@ export class Player implements Rerun {
     return this.plan.steps[this.#played.length];
   }
 
+  get #isAtLastStep(): boolean {
+    return this.#played.length === this.plan.steps.length - 1;
+  }
+
   get #isActive(): boolean {
     return !this.isStopped && !this.#lab.isStopped;
   }
@@ -312,13 +316,12 @@ export class Player implements Rerun {
     isUnneeded: boolean,
   ): Omit<PlayedStep, 'number'> {
     const [expected, outcome] = [this.#expected, this.#observed];
-    const isLast = this.#played.length === this.plan.steps.length - 1;
     this.#isPaced ||= step.busy !== undefined;
     const hasAutoSend = this.plan.experiment.omissions.includes('autoSend');
     const isTiming = this.#hasOtherTiming || (!this.#isChanged && (this.#isPaced || hasAutoSend));
     const isSame = isSameOutcome(expected, outcome);
     const agreed = isUnneeded ? 'unneeded' : 'same';
-    if (reason === undefined && step.busy && !isLast && !isSame)
+    if (reason === undefined && step.busy && !this.#isAtLastStep && !isSame)
       return { step, outcome: this.#latest, status: agreed };
     // A client that is still at work can yet throw the exception of an error that it has got.
     const errors =
@@ -412,10 +415,9 @@ export class Player implements Rerun {
     // An auto-send from a list is not waited for, but driven.
     const isAwaited = ({ process, isUncounted }: RecordChange) =>
       !isUncounted || this.#clients.get(process)?.settings.list === undefined;
-    const isLast = this.#played.length === this.plan.steps.length - 1;
     const isReached = () =>
       hasReached(this.#observed, { ...this.#expected, records: this.#expected.records.filter(isAwaited) }) &&
-      !(isLast && this.#findOtherFate()?.isMissing) &&
+      !(this.#isAtLastStep && this.#findOtherFate()?.isMissing) &&
       listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
     const hasIsrs = () => hasIsrsOf(lab, step.outOfSync);
     const isBehind = () => this.#autoSends.isBehind(step);

@@ -85,8 +85,10 @@ class StepSelector {
       if (isKept) this.#kept.push(narrowed);
       const isWhole = isKept && narrowed.started.length === step.started.length;
       isPartial ||= !isWhole && (!filter?.start || isOwn(step));
-      if (!isKept && !isLate) this.#continueAutoSends(narrowed);
-      if (!isKept && !isLate && this.#continueLast(narrowed)) continue;
+      if (!isKept && !isLate) {
+        this.#continueAutoSends(narrowed);
+        if (this.#continueLast(narrowed)) continue;
+      }
       // What follows depends on a step that is left out, so it would have other outcomes.
       if (!isKept && hasEffect(narrowed)) {
         isPartial = true;

@@ -43,7 +43,10 @@ test.each(sample(SEEDS, { long: 2 }))('does not call a hasty run different (seed
 /** These keep their patterns, whose first send meets a fault. */
 const PATTERN_SEEDS = [27, 63];
 
-/** The other fixed seeds fence an auto-send at once, refuse a command after its end, step it, and make a processor wait for it. */
+/**
+ * The other fixed seeds cover an auto-send that is fenced at once (30), that ends before a rejected command (61), that runs step by step
+ * (203), and that a processor waits for (241).
+ */
 test.each([...new Set([...PATTERN_SEEDS, 30, 61, 203, 241, ...sample(SEEDS, { long: 1 })])])(
   'does not blame a change for an auto-send (seed %i)',
   async (seed) => {
@@ -64,7 +67,7 @@ test.each([...new Set([...PATTERN_SEEDS, 30, 61, 203, 241, ...sample(SEEDS, { lo
       const letter = random.nextInt(2) === 0 || lab.processes.all().length < 2 ? 'A' : 'B';
       const { id, settings, state, isAtListEnd } = lab.processes.get(letter);
       if (state !== 'running' || random.nextInt(2) === 0) return;
-      // The lab refuses a list while its broker is stopped.
+      // The lab rejects a list while its broker is stopped.
       if (!(settings.list || PATTERN_SEEDS.includes(seed)) || isAtListEnd)
         await original.settle(setList(call, id, orders).catch(() => undefined));
       else
