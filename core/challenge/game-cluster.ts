@@ -1,5 +1,6 @@
 import { assert } from '#core/base/assert.ts';
 import type { Platform } from '#core/base/platform.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { Task } from '#core/base/task.ts';
 import { loadXxh3 } from '#core/base/xxh3.ts';
 import { BrokerCluster } from '#core/broker/broker-cluster.ts';
@@ -7,7 +8,6 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { History } from '#core/history/history.ts';
 import type { Program } from '#core/lab-api/views/challenge-views.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { SimDisk } from '#core/sim/sim-disk.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';

@@ -4,6 +4,7 @@
  */
 import { coordinatorPartition } from '#core/base/java-hash.ts';
 import type { Random } from '#core/base/random.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { drawPairs } from '#core/checks/schedules.ts';
 import {
   type FaultPoint,
@@ -14,7 +15,6 @@ import {
   SEARCH_FAULTS,
   type SearchFault,
 } from '#core/lab-api/views/verify-views.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import type { Baseline } from './baseline.ts';
 import {
   POINT_APIS,

@@ -3,6 +3,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import { describeError, type Message, MessageError } from '#core/base/message.ts';
 import type { Mutable } from '#core/base/mutable.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
@@ -15,7 +16,6 @@ import type {
   VerifyReport,
 } from '#core/lab-api/views/verify-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type Baseline, type CleanRunner, learnBaseline } from './baseline.ts';
 import { FaultSearch, type TrialResult } from './fault-search.ts';
 import { needs } from './faults/fault-table.ts';

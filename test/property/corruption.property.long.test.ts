@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { DiskFile } from '#core/base/disk.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import {
   type AuxiliaryEntries,
   type AuxiliaryEntry,
@@ -19,7 +20,6 @@ import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { encodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
 import { ProducerStateEntry } from '#core/log/producer-state/producer-state-entry.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { BufferFile } from '../support/fakes/buffer-file.ts';
 import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';
 import { fixturePath } from '../support/system/files.ts';

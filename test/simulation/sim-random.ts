@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { requireNonNull } from '#core/base/assert.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 
 /** The source of all choices in a simulation. */
 export class SimRandom extends SeededRandom {

@@ -1,5 +1,6 @@
 import { join } from 'pathe';
 import type { Disk } from '#core/base/disk.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { BrokerConfig } from '#core/config/broker/broker-config.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
 import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
@@ -14,7 +15,6 @@ import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { copyRecursively, createTestDirectory, fixturePath } from './system/files.ts';
 

@@ -1,3 +1,4 @@
+import type { Random } from '#core/base/random.ts';
 import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import { readProducerConfig } from '#core/config/client/read-client-config.ts';
 import type { RawConfig } from '#core/config/definition/raw-config.ts';
@@ -34,6 +35,8 @@ export interface KafkaProducerOptions {
   readonly observer?: ClientObserver | undefined;
   /** The Java client version to emulate, such as `2.3`, `3.9` or `2.x`. Defaults to the latest. */
   readonly clientVersion?: string | undefined;
+  /** Chooses the partitions of records without a key. Defaults to the platform's, whose sequence also depends on reconnects and retries. */
+  readonly partitionRandom?: Random | undefined;
 }
 
 export interface ProducerComponents {
@@ -63,6 +66,7 @@ interface ProducerContext {
   readonly values: ProducerConfig;
   readonly core: ClientCore;
   readonly topics: ActiveTopics;
+  readonly partitionRandom: Random;
   readonly observer: ClientObserver;
   readonly callbacks: CallbackInvoker;
   readonly manager: TransactionManager | undefined;
@@ -95,6 +99,7 @@ export function createProducerComponents(options: KafkaProducerOptions): Produce
     values,
     core,
     topics,
+    partitionRandom: options.partitionRandom ?? platform.random,
     observer,
     callbacks: new CallbackInvoker(observer),
     manager: createTransactionManager(values, behavior, core, observer),
@@ -151,11 +156,12 @@ function createTransactionManager(
 }
 
 function createAccumulator(
-  { options, core, values, manager, callbacks, observer }: ProducerContext,
+  { options, core, values, manager, callbacks, observer, partitionRandom }: ProducerContext,
   memory: BufferPool,
 ): RecordAccumulator {
   const codec = CODEC[values['compression.type'] as CodecName];
-  return new RecordAccumulator(options.platform, core.metadata, memory, manager, {
+  const platform = { clock: options.platform.clock, random: partitionRandom };
+  return new RecordAccumulator(platform, core.metadata, memory, manager, {
     batchSize: values['batch.size'],
     lingerMs: values['linger.ms'],
     deliveryTimeoutMs: values['delivery.timeout.ms'],
@@ -212,17 +218,16 @@ function createSendQueue(
   memory: BufferPool,
   accumulator: RecordAccumulator,
 ): SendQueue {
-  const { options, behavior, core, values, topics, callbacks, manager, wake } = context;
-  const { random, clock } = options.platform;
+  const { options, behavior, core, values, topics, callbacks, manager, partitionRandom, wake } = context;
   return new SendQueue(
-    clock,
+    options.platform.clock,
     { metadata: core.metadata, memory, accumulator, callbacks, manager },
     {
       maxBlockMs: values['max.block.ms'],
       maxRequestSize: values['max.request.size'],
       bufferMemory: values['buffer.memory'],
       ignoresKeys: values['partitioner.ignore.keys'],
-      partitioner: createPartitioner(values['partitioner.class'], behavior, random),
+      partitioner: createPartitioner(values['partitioner.class'], behavior, partitionRandom),
       behavior,
       useTopic: topics.use,
       wakeSender: wake,

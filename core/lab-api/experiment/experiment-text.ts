@@ -81,7 +81,7 @@ const en = {
 
   'omission.external': 'What external programs did is not repeated.',
   'omission.autoSend':
-    'An auto-send can send other numbers of records in each step. What became of them is compared for the whole run.',
+    'An auto-send sends as often as before, but not at the same moments. What became of its records is compared for the whole run.',
   'omission.earlierData':
     'The topics start empty, without the records, transactions and offsets that they had before the first step.',
   'omission.doctor': "Doctor's abort of a transaction is not repeated.",
@@ -214,7 +214,7 @@ const ko: Record<ExperimentTextKey, string> = {
 
   'omission.external': '외부 프로그램이 한 일은 반복하지 않습니다.',
   'omission.autoSend':
-    '자동 전송은 단계마다 보내는 레코드 수가 달라질 수 있습니다. 레코드가 어떻게 되었는지는 실행 전체로 비교합니다.',
+    '자동 전송은 같은 횟수만큼 보내지만, 보내는 시점은 다릅니다. 레코드가 어떻게 되었는지는 실행 전체로 비교합니다.',
   'omission.earlierData':
     '토픽은 빈 상태로 시작합니다. 첫 단계 전에 있던 레코드, 트랜잭션, 오프셋은 포함되지 않습니다.',
   'omission.doctor': '진단 화면에서 트랜잭션을 중단한 일은 반복하지 않습니다.',

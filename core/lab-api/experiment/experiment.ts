@@ -2,7 +2,6 @@
 import * as v from 'valibot';
 import { datedTopic } from '../client-schemas.ts';
 import { integerBetween, OFFSET_MAX, topic } from '../common-schemas.ts';
-import { listPosition } from '../records/list-setting.ts';
 import { BROKER_COUNTS } from '../views/lab-views.ts';
 import { letter, messageRef, STEP_INPUTS, type StepAction } from './step-inputs.ts';
 
@@ -32,7 +31,7 @@ const recordChange = v.object({
   count: integerBetween(-OFFSET_MAX, OFFSET_MAX),
   /** The keys, or else the values, of the first few, as previews. They are record contents, and are not compared. */
   labels: list(v.pipe(v.string(), v.maxLength(1000)), OUTCOME_LABELS_MAX),
-  /** Set if the records come from an auto-send, directly or through a processor. They are then not compared. */
+  /** Set if the records come from an auto-send, directly or through a processor. They are then not compared step by step. */
   isUncounted: v.optional(v.boolean()),
 });
 /** A change in the number of a client's records that have one status. */
@@ -59,6 +58,18 @@ const numbering = v.object({
 /** Where a producer's pattern continues after the lab's earlier records. That makes its keys, and so decides its partitions. */
 export type Numbering = v.InferOutput<typeof numbering>;
 
+const autoSend = v.object({
+  process: letter,
+  /** The sends that it has begun since its launch. */
+  sendCount: v.optional(integerBetween(0, OFFSET_MAX), 0),
+  /** The index of the next record of its list, or the last `{n}` of its pattern. */
+  position: integerBetween(0, OFFSET_MAX),
+  /** True if it is still at work, or in a transaction. */
+  isSending: v.boolean(),
+});
+/** How far a producer's auto-send has got. */
+export type AutoSendProgress = v.InferOutput<typeof autoSend>;
+
 const stepFields = {
   /** The letters of the clients that it added, in order. */
   started: list(letter),
@@ -76,8 +87,8 @@ const stepFields = {
   /** Set if it launches a producer. */
   numbering: v.optional(numbering),
   outcome: OUTCOME,
-  /** Where the auto-sends from lists were at its end, and whether each was still at work or in a transaction. */
-  autoSends: v.optional(list(v.object({ process: letter, position: listPosition, isSending: v.boolean() }))),
+  /** The auto-sends that were on during it, at its end. One that the next step fenced is as it was at that moment. */
+  autoSends: v.optional(list(autoSend)),
   /** The messages that waited at its end. */
   waiting: list(messageRef),
   /** The brokers that were missing from an ISR at its end. */
@@ -102,7 +113,7 @@ export const EXPERIMENT_STEP = v.variant(
 /**
  * What running an experiment again does not repeat.
  * - `external`: what other programs did, and the commands about them.
- * - `autoSend`: the exact number of records of an auto-send.
+ * - `autoSend`: the moments at which an auto-send sent.
  * - `earlierData`: the records, transactions and offsets that its topics had before the first step.
  * - `doctor`: Doctor's abort of a transaction.
  * - `laterSteps`: the steps after the recording reached `EXPERIMENT_LIMITS`.

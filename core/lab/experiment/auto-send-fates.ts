@@ -51,30 +51,8 @@ export class AutoSendFates {
     const rows = [...this.#original, ...this.#observed].flat();
     const letters = [...new Set(rows.map(({ process }) => process))];
     const isExact = hasSameSteps && letters.every((letter) => repeatsAutoSend(this.#steps, letter));
-    const toKey = ({ process, status, copies }: RecordChange) =>
-      [isExact || process, status, copies > 1].join(' ');
-    const differences = [...new Map(rows.map((row) => [toKey(row), row]))].flatMap(([key, row]) => {
-      const pick = (run: Run) => run.map((each) => each.filter((other) => toKey(other) === key));
-      const [original, observed] = [pick(this.#original), pick(this.#observed)];
-      const [was, is] = [accumulate(original, isExact), accumulate(observed, isExact)];
-      const shortfall = (was.at(-1) ?? 0) - (is.at(-1) ?? 0);
-      if (shortfall === 0) return [];
-      const index = was.findLastIndex((count, at) => count === is[at]) + 1;
-      const isMissing = shortfall > 0;
-      // Every auto-send sends at least once in such a step, which is enough to store a record, and to meet a fault.
-      const isUsual = row.copies <= 1 && (row.status === 'stored' || row.status === 'committed');
-      const hasNone = !this.#observed.flat().some(({ process }) => process === row.process);
-      const isCertain =
-        repeatsAutoSend(this.#steps.slice(0, index + 1), row.process) ||
-        (isMissing ? isUsual && hasNone : this.#steps[index]?.call === 'faults.add');
-      return {
-        index,
-        original: original[index] ?? [],
-        observed: observed[index] ?? [],
-        isMissing,
-        isCertain,
-      };
-    });
+    const examples = new Map(rows.map((row) => [toFate(row, isExact), row]));
+    const differences = [...examples.values()].flatMap((row) => this.#compareFate(row, isExact) ?? []);
     if (differences.length === 0) return undefined;
     const index = Math.min(...differences.map((each) => each.index));
     const first = differences.filter((each) => each.index === index);
@@ -87,9 +65,37 @@ export class AutoSendFates {
     };
   }
 
+  /** Compares the records that have the fate of one row. */
+  #compareFate(row: RecordChange, isExact: boolean): FateDifference | undefined {
+    const fate = toFate(row, isExact);
+    const pick = (run: Run) => run.map((rows) => rows.filter((each) => toFate(each, isExact) === fate));
+    const [original, observed] = [pick(this.#original), pick(this.#observed)];
+    const [was, is] = [accumulate(original, isExact), accumulate(observed, isExact)];
+    const shortfall = (was.at(-1) ?? 0) - (is.at(-1) ?? 0);
+    if (shortfall === 0) return undefined;
+    const index = was.findLastIndex((count, at) => count === is[at]) + 1;
+    const isMissing = shortfall > 0;
+    const isCertain = this.#isCertain(row, index, isMissing);
+    return { index, original: original[index] ?? [], observed: observed[index] ?? [], isMissing, isCertain };
+  }
+
+  /** Returns false if the moments of the sends can explain that one run lacks a row's fate from a step on. */
+  #isCertain({ process, status, copies }: RecordChange, index: number, isMissing: boolean): boolean {
+    if (repeatsAutoSend(this.#steps.slice(0, index + 1), process)) return true;
+    // Both runs send in the same steps, which is enough to meet a fault, and to store a record.
+    if (!isMissing) return this.#steps[index]?.call === 'faults.add';
+    const isUsual = copies <= 1 && (status === 'stored' || status === 'committed');
+    return isUsual && !this.#observed.flat().some((row) => row.process === process);
+  }
+
   #select(rows: readonly RecordChange[]): RecordChange[] {
     return rows.filter((row) => row.isUncounted && row.status !== 'open' && this.#producers.has(row.process));
   }
+}
+
+/** Returns the key under which a row's records are compared. */
+function toFate({ process, status, copies }: RecordChange, isExact: boolean): string {
+  return [isExact || process, status, copies > 1].join(' ');
 }
 
 /** Returns the number of records after each step, or else 1 for any. */
@@ -101,17 +107,8 @@ function accumulate(run: Run, isExact: boolean): number[] {
   });
 }
 
-/** Returns true if these steps repeat a producer's auto-send exactly: it is from a list, and no step began in the middle of a send. */
+/** Returns true if these steps repeat a producer's auto-send exactly, because none began in the middle of a send. */
 function repeatsAutoSend(steps: readonly ExperimentStep[], letter: string): boolean {
-  const findEnd = ({ autoSends }: ExperimentStep) => autoSends?.find(({ process }) => process === letter);
-  const hasSent = ({ outcome }: ExperimentStep) =>
-    outcome.records.some((row) => row.process === letter && row.isUncounted && row.count > 0);
-  return (
-    steps.some(findEnd) &&
-    steps.every((step) => {
-      const end = findEnd(step);
-      // Records without a position came from a pattern, or from a send that a kill cut off.
-      return end ? !end.isSending : !hasSent(step) || /killInTransaction|restart/.test(step.call);
-    })
-  );
+  const ends = steps.flatMap(({ autoSends = [] }) => autoSends).filter(({ process }) => process === letter);
+  return ends.length > 0 && !ends.some(({ isSending }) => isSending);
 }

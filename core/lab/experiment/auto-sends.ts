@@ -1,35 +1,41 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
+import { describeAutoSend } from './lab-condition.ts';
 
 /** How long an auto-send waits for a step's own work, which can in turn wait for it. */
 const HEAD_START_MS = 5_000;
 
-/** How long a pattern's send may take before the next step follows. It exceeds the sandbox's `request.timeout.ms`. */
-const SEND_WAIT_MS = 10_000;
+/**
+ * How an auto-send ends a step otherwise than in the original.
+ * - `cut`: it needs records that the plan lacks.
+ * - `late`: it has not had the time for its sends.
+ * - `misplaced`: it has sent other records, or will.
+ */
+export type Deviation = 'cut' | 'late' | 'misplaced';
 
 /**
- * Makes each auto-send from a list get as far in a step as it did in the original. On its own timer, its position would depend on the pace
- * of the steps, and later steps would send other records. Only the idle time between its sends is left out. A pattern keeps its
- * timer, but sends at once in each step in which it did in the original.
+ * Makes each auto-send send as often in a step as it did in the original. On its own timer, that would depend on the pace of the steps, and
+ * later steps would send other records, to other partitions. Only the idle time between its sends is left out.
  */
 export class AutoSends {
   readonly #clock: Clock;
   readonly #clients: ReadonlyMap<string, LabProcess>;
+  /** The letters of the clients that another instance fenced in the original. */
+  readonly #fenced: readonly string[];
   /** The clients whose auto-send was on before the step. In the original, a last send can have crossed the command that ended it. */
   #wereOn: readonly LabProcess[] = [];
   #beganAtMs = 0;
-  /** The clients with a pattern that have been made to send in this step. */
-  readonly #prompted = new Set<LabProcess>();
   /** The monotonic time at which a client's next send is due although it is busy. It is infinite during a send. */
   readonly #dueAtMs = new Map<LabProcess, number>();
 
-  constructor(clock: Clock, clients: ReadonlyMap<string, LabProcess>) {
+  constructor(clock: Clock, clients: ReadonlyMap<string, LabProcess>, steps: readonly ExperimentStep[]) {
     this.#clock = clock;
     this.#clients = clients;
+    this.#fenced = steps.flatMap(({ outcome }) => outcome.fenced);
   }
 
-  /** Stops the timers of the auto-sends that a step has a position for. Call it before the step, and again for the clients that it starts. */
+  /** Stops the timers of a step's auto-sends. Call it before the step, and again for the clients that it starts. */
   hold(step: ExperimentStep): void {
     for (const { client } of this.#list(step)) client.setAutoDriven(true);
   }
@@ -37,7 +43,6 @@ export class AutoSends {
   /** Notes the auto-sends that are on before a step. */
   begin(step: ExperimentStep): void {
     this.#beganAtMs = this.#clock.monotonicMs();
-    this.#prompted.clear();
     this.#wereOn = [...this.#clients.values()].filter(isOn);
     this.hold(step);
   }
@@ -52,56 +57,46 @@ export class AutoSends {
   advance(step: ExperimentStep, isQuiet: boolean): void {
     const nowMs = this.#clock.monotonicMs();
     if (!isQuiet && nowMs < this.#beganAtMs + HEAD_START_MS) return;
-    for (const client of this.#listPatterns(step)) {
-      if (!this.#prompted.has(client)) void runAuto(client);
-      this.#prompted.add(client);
-    }
-    for (const { client, position } of this.#list(step)) {
+    for (const { client, sendCount } of this.#list(step)) {
       const dueAtMs = this.#dueAtMs.get(client) ?? nowMs;
-      if (!this.#mustSend(client, position) || (client.isBusy && nowMs < dueAtMs)) continue;
+      if (!this.#mustSend(client, sendCount) || (client.isBusy && nowMs < dueAtMs)) continue;
       const { transactionsPerSecond, autoRate = 1 } = client.settings;
       this.#dueAtMs.set(client, Infinity);
-      void runAuto(client).then(() =>
-        this.#dueAtMs.set(client, nowMs + 1000 / (transactionsPerSecond || autoRate)),
-      );
+      void client
+        .command({ kind: 'runAuto' })
+        // A failure appears in the outcome.
+        .catch(() => undefined)
+        .then(() => this.#dueAtMs.set(client, nowMs + 1000 / (transactionsPerSecond || autoRate)));
     }
   }
 
   /** Returns true while an auto-send has yet to begin or finish a send of this step. */
   isBehind(step: ExperimentStep): boolean {
-    const canWait = this.#clock.monotonicMs() < this.#beganAtMs + SEND_WAIT_MS;
-    const isDue = (client: LabProcess) => !this.#prompted.has(client) || (canWait && client.isBusy);
-    return (
-      this.#listPatterns(step).some(isDue) ||
-      this.#list(step).some(
-        ({ client, position, isSending }) =>
-          this.#mustSend(client, position) || (client.isBusy && !isSending),
-      )
+    return this.#list(step).some(
+      ({ client, sendCount, isSending }) =>
+        this.#mustSend(client, sendCount) || (client.isBusy && !isSending),
     );
   }
 
-  /** Returns the clients that are at another position than at the end of this step in the original. */
-  listMisplaced(step: ExperimentStep): LabProcess[] {
-    return this.#list(step).flatMap(({ client, position }) =>
-      client.state === 'running' && client.listPosition !== position ? client : [],
-    );
+  /** Compares the auto-sends with the end of this step in the original. */
+  listDeviations(step: ExperimentStep): Deviation[] {
+    return this.#list(step).flatMap(({ client, process, sendCount, position, isSending }) => {
+      if (this.#mustSend(client, sendCount)) return 'late';
+      const now = describeAutoSend(client);
+      if (now.sendCount === sendCount && (isSending || now.position === position)) return [];
+      if (client.state === 'running' && client.isAtListCut) return 'cut';
+      // Such an error is an outcome, and no matter of timing.
+      return client.state === 'fenced' && !this.#fenced.includes(process) ? [] : 'misplaced';
+    });
   }
 
-  #mustSend(client: LabProcess, position: number): boolean {
-    const { state, settings, listPosition } = client;
+  #mustSend(client: LabProcess, sendCount: number): boolean {
     return (
-      state === 'running' &&
+      client.state === 'running' &&
       (isOn(client) || this.#wereOn.includes(client)) &&
-      listPosition < Math.min(position, settings.list?.count ?? 0)
+      !client.isAtListEnd &&
+      client.autoSendCount < sendCount
     );
-  }
-
-  #listPatterns({ outcome }: ExperimentStep): LabProcess[] {
-    return outcome.records
-      .flatMap(
-        ({ process, isUncounted, count }) => (isUncounted && count > 0 && this.#clients.get(process)) || [],
-      )
-      .filter((client) => client.state === 'running' && isOn(client) && !client.settings.list);
   }
 
   #list({ autoSends = [] }: ExperimentStep) {
@@ -110,11 +105,6 @@ export class AutoSends {
       return client ? { ...each, client } : [];
     });
   }
-}
-
-/** A failure appears in the outcome. */
-async function runAuto(client: LabProcess): Promise<void> {
-  await client.command({ kind: 'runAuto' }).catch(() => undefined);
 }
 
 function isOn({ settings }: LabProcess): boolean {

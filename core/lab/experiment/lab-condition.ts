@@ -2,7 +2,7 @@
 import type { Hold } from '#core/history/handlers/faults.ts';
 import { listHolds } from '#core/history/stepping.ts';
 import { PRESENT } from '#core/history/timeline.ts';
-import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import type { AutoSendProgress } from '#core/lab-api/experiment/experiment.ts';
 import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
@@ -12,17 +12,33 @@ import type { OutcomeTracker } from './outcome-tracker.ts';
 type ObservedLab = Pick<LabContext, 'cluster' | 'history' | 'processes'>;
 type Followed = Pick<OutcomeTracker, 'clients' | 'automatic' | 'automaticTopics'>;
 
-/** Returns where the auto-sends from lists are that were on during a step, apart from those that were fenced before it. */
+/** Returns true if a client can send no more without a restart. */
+export function hasEnded({ state }: LabProcess): boolean {
+  return state === 'dead' || state === 'fenced';
+}
+
+/** Returns how far a client's auto-send has got. */
+export function describeAutoSend(client: LabProcess): AutoSendProgress {
+  const { label, state, settings, autoSendCount, listPosition, generatedCount, isSending } = client;
+  return {
+    process: label,
+    sendCount: autoSendCount,
+    position: settings.list ? listPosition : generatedCount,
+    isSending: isSending && state !== 'dead',
+  };
+}
+
+/** Returns the auto-sends that were on during a step. `endedIds` are the clients that had ended before it. */
 export function listAutoSends(
   { processes }: ObservedLab,
   { clients, automatic }: Followed,
-  fencedIds: readonly string[],
-): ExperimentStep['autoSends'] {
-  return processes.all().flatMap(({ id, label, state, settings, listPosition, isSending }) => {
-    const isFollowed = clients.has(id) && automatic.has(id) && settings.list !== undefined;
-    const hasEnded = state === 'dead' || (state === 'fenced' && fencedIds.includes(id));
-    return isFollowed && !hasEnded ? { process: label, position: listPosition, isSending } : [];
-  });
+  endedIds: readonly string[],
+): readonly AutoSendProgress[] {
+  return processes
+    .all()
+    .filter(({ id }) => clients.has(id) && automatic.has(id))
+    .filter((client) => !(hasEnded(client) && endedIds.includes(client.id)))
+    .map(describeAutoSend);
 }
 
 /** Returns the waiting messages of some clients, oldest first, each with the name that a step gives it. */

@@ -85,7 +85,7 @@ export async function performStep(stage: Stage, step: ExperimentStep): Promise<u
       try {
         return await calls[call]({ ...input, isConfirmed: true });
       } catch (error) {
-        // The original's segment had earlier records, or keyless ones that went to another partition this time.
+        // The original's segment had earlier records, or ones that went to another partition this time.
         if (describeError(error).key === 'lab.emptySegment') return null;
         throw error;
       }

@@ -2,16 +2,10 @@ import { repeat, sleep } from '#core/base/clock.ts';
 import type { Message } from '#core/base/message.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
-import type { ExperimentStep, Outcome, RecordChange } from '#core/lab-api/experiment/experiment.ts';
+import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
-import type { PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
-import {
-  addOutcomes,
-  hasReached,
-  isSameOutcome,
-  NO_OUTCOME,
-  renameClients,
-} from '#core/lab-api/experiment/outcome.ts';
+import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
+import { isSameOutcome, NO_OUTCOME, renameClients } from '#core/lab-api/experiment/outcome.ts';
 import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
@@ -19,25 +13,17 @@ import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
-import { AutoSendFates, type FateDifference } from './auto-send-fates.ts';
 import { AutoSends } from './auto-sends.ts';
 import { lacksRecords } from './cut-lists.ts';
+import { Judge } from './judge.ts';
 import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
 import { findMessage, performStep, type Stage } from './perform-step.ts';
-import type { Rerun, RerunPlan } from './rerun.ts';
+import type { PlannedStep, Rerun, RerunPlan } from './rerun.ts';
 import { isSameData } from './same-data.ts';
-import { findUnrepeatedCause } from './unrepeated-cause.ts';
+import { POLL_MS, StepWaiter } from './step-waiter.ts';
 
-const POLL_MS = 10;
 /** An experiment from a file can turn retention off and start an auto-send. */
 const LOG_LIMIT = { bytes: 2 ** 30, checkMs: 500 };
-/**
- * How long a settled lab may take to show an expected outcome, because a request without a waiting sender keeps nothing busy. It is
- * short where another outcome is likely.
- */
-const GRACE_MS = { unchanged: 8_000, changed: 600 };
-/** How long a step may keep the lab busy beyond the time that it had in the original, and at most. The latter exceeds `delivery.timeout.ms`. */
-const PATIENCE_MS = { extra: 30_000, max: 150_000, afterStall: 3_000 };
 /** The commands that a client offers only in some states, by the name under which it offers them. */
 const OFFERS: { readonly [call: string]: string } = {
   'producers.begin': 'begin',
@@ -52,10 +38,10 @@ const OFFERS: { readonly [call: string]: string } = {
 type Begun = Promise<readonly string[] | null>;
 
 /**
- * Plays an experiment in an empty lab, one step at a time, and compares the outcomes. The lab's recorder records this run like any
+ * Plays an experiment in an empty lab, one step at a time. The lab's recorder records this run like any
  * other, and tells the player of every step and outcome. After a step, the player waits for conditions: the lab has settled, and has
  * the original's outcome, waiting messages and ISRs. If the user did not wait that long in the original, it waits only for the
- * outcome so far, and compares the steps together at the next one that had settled.
+ * outcome so far.
  */
 export class Player implements Rerun {
   readonly plan: RerunPlan;
@@ -64,34 +50,28 @@ export class Player implements Rerun {
   readonly #stage: Stage;
   readonly #clients = new Map<string, LabProcess>();
   readonly #autoSends: AutoSends;
-  readonly #fates: AutoSendFates;
-  readonly #played: PlayedStep[] = [];
+  readonly #judge: Judge;
+  readonly #waiter: StepWaiter;
   #playing: Promise<void> | undefined;
   /** Set while the player calls a handler, which tells the recorder at once. */
   #own: { begun?: Begun } | undefined;
-  /** The outcomes since the last comparison, in the original and now, and of the latest step alone. */
-  #expected = NO_OUTCOME;
-  #observed = NO_OUTCOME;
-  #latest = NO_OUTCOME;
   /** True while the outcomes belong to a command of the user's own. */
   #isAside = false;
-  /** True once a step was unsettled in the original, so that a difference can come from the pace of the steps. */
-  #isPaced = false;
-  /** True once time alone has done something that it did not do in the original: a timeout, an ISR change, or the progress of an auto-send. */
-  #hasOtherTiming = false;
-  #hasStalled = false;
   #isOverfull = false;
-  /** True once a step has needed records that the plan lacks. */
-  #hasLackedRecords = false;
-  #addedCount = 0;
   #newTimeout: RerunView['newTimeout'] = null;
   #end: RerunView['end'] = null;
 
   constructor(lab: Lab, calls: LabHandlers, plan: RerunPlan) {
     this.plan = plan;
     this.#lab = lab;
-    this.#autoSends = new AutoSends(lab.clock, this.#clients);
-    this.#fates = new AutoSendFates(plan);
+    this.#autoSends = new AutoSends(lab.clock, this.#clients, plan.experiment.steps);
+    this.#judge = new Judge(plan);
+    this.#waiter = new StepWaiter(lab, {
+      steps: plan.experiment.steps,
+      isActive: () => this.#isActive,
+      isLikelyDifferent: () => this.#isLikelyDifferent,
+      toLetter: this.#toLetter,
+    });
     const originals = listClients(plan.experiment.steps);
     this.#stage = {
       lab,
@@ -117,10 +97,10 @@ export class Player implements Rerun {
     const { title, changes, experiment } = this.plan;
     return {
       title,
-      changes: { ...changes, addedCount: this.#addedCount },
+      changes: { ...changes, addedCount: this.#judge.addedCount },
       omissions: experiment.omissions,
       stepCount: experiment.steps.length,
-      played: [...this.#played],
+      played: [...this.#judge.played],
       next: this.#next ?? null,
       isBusy: this.#playing !== undefined,
       processIds: Object.fromEntries([...this.#clients].map(([letter, { id }]) => [letter, id])),
@@ -142,25 +122,16 @@ export class Player implements Rerun {
     this.#lab.bus.publish('rerun.changed', {});
   }
 
-  get #next(): RerunPlan['steps'][number] | undefined {
-    return this.plan.steps[this.#played.length];
-  }
-
-  get #isAtLastStep(): boolean {
-    return this.#played.length === this.plan.steps.length - 1;
+  get #next(): PlannedStep | undefined {
+    return this.plan.steps[this.#judge.played.length];
   }
 
   get #isActive(): boolean {
     return !this.isStopped && !this.#lab.isStopped;
   }
 
-  get #isChanged(): boolean {
-    const { settings, transactionVersion, unticked } = this.plan.changes;
-    return settings.length + unticked.length + this.#addedCount > 0 || transactionVersion !== null;
-  }
-
   get #isLikelyDifferent(): boolean {
-    return this.#isChanged || this.#judge() !== 'same';
+    return this.#judge.isChanged || this.#judge.verdict !== 'same';
   }
 
   #limitLogs(): void {
@@ -180,45 +151,12 @@ export class Player implements Rerun {
         if (!this.#isActive) return;
         if (this.#next === undefined) {
           this.#autoSends.release();
-          if (this.#judge() === 'same') this.#compareFates();
+          this.#judge.compareFates();
           stateReporter.flush();
-          this.#end = { verdict: this.#judge(), seq: history.last };
+          this.#end = { verdict: this.#judge.verdict, seq: history.last };
         }
         bus.publish('rerun.changed', {});
       });
-  }
-
-  #judge(): NonNullable<RerunView['end']>['verdict'] {
-    const status = this.#played.find((each) => each.status !== 'same' && each.status !== 'unneeded')?.status;
-    if (status === 'differs' || status === 'timing') return status;
-    return status === 'skipped' ? 'incomplete' : 'same';
-  }
-
-  #findOtherFate(): FateDifference | undefined {
-    return this.#fates.findDifference(this.plan.changes.unticked.length + this.#addedCount === 0);
-  }
-
-  /** Marks the step from which auto-sent records ended differently, and counts them there. */
-  #compareFates(): void {
-    const found = this.#findOtherFate();
-    const played = found && this.#played[found.index];
-    if (!found || !played) return;
-    const count = (outcome: Outcome, rows: readonly RecordChange[]): Outcome => ({
-      ...outcome,
-      records: [
-        ...outcome.records.filter(({ isUncounted }) => !isUncounted),
-        ...rows.map(({ isUncounted: _, ...row }) => row),
-      ],
-    });
-    const isTiming = this.#hasOtherTiming || !this.#isChanged || !found.isCertain;
-    this.#played[found.index] = {
-      ...played,
-      step: { ...played.step, outcome: count(played.step.outcome, found.original) },
-      outcome: count(played.outcome, found.observed),
-      ...(this.#hasLackedRecords
-        ? { status: 'skipped', reason: labMessage('lab.rerun.cutList') }
-        : { status: isTiming ? 'timing' : 'differs' }),
-    };
   }
 
   #toLetter = (label: string): string | undefined =>
@@ -226,10 +164,7 @@ export class Player implements Rerun {
 
   #onOutcome(change: Partial<Outcome>): void {
     if (this.#isAside) return;
-    const renamed = renameClients(change, this.#toLetter);
-    this.#fates.observe(Math.max(0, this.#played.length - Number(!this.#playing)), renamed.records);
-    this.#observed = addOutcomes(this.#observed, renamed);
-    this.#latest = addOutcomes(this.#latest, renamed);
+    this.#judge.observe(renameClients(change, this.#toLetter), this.#playing !== undefined);
   }
 
   #onStep(step: ExperimentStep, begun: Begun): void {
@@ -238,23 +173,23 @@ export class Player implements Rerun {
     if (this.#own || next === undefined) return;
     if (this.#playing === undefined && this.#isSameAction(step, next.step)) {
       this.#isAside = false;
-      this.#latest = NO_OUTCOME;
-      this.#hasLackedRecords ||= this.#lacksRecords(next.step);
+      this.#judge.beginStep();
+      this.#judge.hasLackedRecords ||= this.#lacksRecords(next.step);
       this.#autoSends.begin(next.step);
       this.#run(() => this.#play(begun));
     } else if (step.origin === 'timer') {
       this.#newTimeout ??= { number: next.number, step };
-      this.#hasOtherTiming = true;
+      this.#judge.hasOtherTiming = true;
       void sleep(this.#lab.clock, 0).then(() => this.#lab.bus.publish('rerun.changed', {}));
     } else if (step.call !== 'faults.startStepping' || !step.input.isTurn) {
       const wasAside = this.#isAside;
       this.#isAside = this.#playing === undefined;
-      this.#addedCount++;
+      this.#judge.addedCount++;
       // The user's own auto-send must flow.
       if (step.call === 'producers.startAuto') this.#autoSends.release();
       void begun.then((started) => {
         if (started !== null) return;
-        this.#addedCount--;
+        this.#judge.addedCount--;
         this.#isAside &&= wasAside;
       });
     }
@@ -273,77 +208,36 @@ export class Player implements Rerun {
 
   /** @param begun Set if the user or a timer has already begun the step. */
   async #play(begun?: Begun): Promise<void> {
-    const { number, step } = this.#next as RerunPlan['steps'][number];
+    const planned = this.#next as PlannedStep;
+    const { number, step } = planned;
     if (this.#isOverfull) {
       const reason = labMessage('lab.rerun.overfull');
-      this.#played.push({ number, step, outcome: NO_OUTCOME, status: 'skipped', reason });
+      this.#judge.played.push({ number, step, outcome: NO_OUTCOME, status: 'skipped', reason });
       return;
     }
-    const outOfSync = this.plan.steps[this.#played.length - 1]?.step.outOfSync;
-    if (!this.#isChanged && !hasIsrsOf(this.#lab, outOfSync)) this.#hasOtherTiming = true;
-    this.#expected = addOutcomes(this.#expected, step.outcome);
+    const outOfSync = this.plan.steps[this.#judge.played.length - 1]?.step.outOfSync;
+    if (!this.#judge.isChanged && !hasIsrsOf(this.#lab, outOfSync)) this.#judge.hasOtherTiming = true;
+    this.#judge.expect(step);
     let reason: Message | undefined;
     if (begun === undefined) {
       this.#isAside = false;
-      await this.#waitUntil(() => this.#applies(step), true);
+      // This wait cannot have taken longer than the step before.
+      await this.#waiter.waitUntil(number - 2, () => this.#applies(step));
       this.#autoSends.begin(step);
-      this.#latest = NO_OUTCOME;
+      this.#judge.beginStep();
       if (this.#isActive) reason = await this.#perform(step);
     } else this.#adopt(step, await Promise.race([begun, this.#whenStarted(step)]));
     const isUnneeded =
       reason !== undefined && this.#isOptional(step) && isSameOutcome(step.outcome, NO_OUTCOME);
-    if (!(await this.#settle(step))) {
-      this.#hasStalled = true;
-      if (!this.#isChanged) reason ??= labMessage('lab.rerun.stalled');
+    if (!(await this.#settle(planned))) {
+      this.#waiter.hasStalled = true;
+      if (!this.#judge.isChanged) reason ??= labMessage('lab.rerun.stalled');
     }
     if (!this.#isActive) return;
     if (this.#isOverfull) return this.#play();
-    this.#played.push({
-      number,
-      ...this.#compare(number, step, isUnneeded ? undefined : reason, isUnneeded),
-    });
-    for (const { isAtListCut } of this.#autoSends.listMisplaced(step)) {
-      this.#hasLackedRecords ||= isAtListCut;
-      this.#hasOtherTiming ||= !isAtListCut;
-    }
+    this.#judge.endStep(planned, isUnneeded ? undefined : reason, isUnneeded);
+    this.#judge.noteDeviations(this.#autoSends.listDeviations(step));
     this.#autoSends.release(step);
-  }
-
-  #compare(
-    number: number,
-    step: ExperimentStep,
-    reason: Message | undefined,
-    isUnneeded: boolean,
-  ): Omit<PlayedStep, 'number'> {
-    const [expected, outcome] = [this.#expected, this.#observed];
-    this.#isPaced ||= step.busy !== undefined;
-    const hasAutoSend = this.plan.experiment.omissions.includes('autoSend');
-    const isTiming = this.#hasOtherTiming || (!this.#isChanged && (this.#isPaced || hasAutoSend));
-    const isSame = isSameOutcome(expected, outcome);
-    const agreed = isUnneeded ? 'unneeded' : 'same';
-    if (reason === undefined && step.busy && !this.#isAtLastStep && !isSame)
-      return { step, outcome: this.#latest, status: agreed };
-    // A client that is still at work can yet throw the exception of an error that it has got.
-    const errors =
-      step.busy && isSame ? expected.errors.filter(({ process }) => step.busy?.includes(process)) : [];
-    this.#expected = { ...NO_OUTCOME, errors };
-    this.#observed = this.#expected;
-    if (reason === undefined && isSame) return { step, outcome: this.#latest, status: agreed };
-    // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
-    const isDifference = !isSame && (reason === undefined || this.#isChanged);
-    const cause =
-      isDifference &&
-      !isTiming &&
-      (this.#hasLackedRecords
-        ? 'cutList'
-        : findUnrepeatedCause(this.plan.experiment, number, this.#isChanged));
-    const status = isTiming ? 'timing' : isDifference && !cause ? 'differs' : 'skipped';
-    return {
-      step: { ...step, outcome: expected },
-      outcome,
-      status,
-      reason: cause ? labMessage(`lab.rerun.${cause}`) : reason,
-    };
   }
 
   /** Returns true for a message, which the other protocol may lack, and for a consumer's commit, which markers alone can make available. */
@@ -372,7 +266,7 @@ export class Player implements Rerun {
   /** Begins a step, and returns the reason if it does not apply. A call that waits for a message or a broker continues. */
   async #perform(step: ExperimentStep): Promise<Message | undefined> {
     if (this.#lacksRecords(step)) {
-      this.#hasLackedRecords = true;
+      this.#judge.hasLackedRecords = true;
       return labMessage('lab.rerun.cutList');
     }
     const { result, begun } = this.#asOwn(() => performStep(this.#stage, step));
@@ -410,73 +304,28 @@ export class Player implements Rerun {
   }
 
   /** Waits for the end of a step. Returns false if the lab is still busy after the player's patience. */
-  async #settle(step: ExperimentStep): Promise<boolean> {
+  async #settle({ number, step }: PlannedStep): Promise<boolean> {
     const lab = this.#lab;
-    // An auto-send from a list is not waited for, but driven.
-    const isAwaited = ({ process, isUncounted }: RecordChange) =>
-      !isUncounted || this.#clients.get(process)?.settings.list === undefined;
-    const isReached = () =>
-      hasReached(this.#observed, { ...this.#expected, records: this.#expected.records.filter(isAwaited) }) &&
-      !(this.#isAtLastStep && this.#findOtherFate()?.isMissing) &&
-      listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
+    const hasWaiting = () => listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
     const hasIsrs = () => hasIsrsOf(lab, step.outOfSync);
     const isBehind = () => this.#autoSends.isBehind(step);
-    const hasSettled = await this.#waitUntil(
+    const hasSettled = await this.#waiter.waitUntil(
+      number - 1,
       (isQuiet) => {
         if (this.#deliverUnnamed(step)) return false;
         this.#autoSends.advance(step, isQuiet);
-        return (
-          !isBehind() &&
-          isReached() &&
-          hasIsrs() &&
-          isQuiet &&
-          (step.busy !== undefined || isSameOutcome(this.#observed, this.#expected))
-        );
+        return isQuiet && !isBehind() && this.#judge.hasOutcomeOf(step) && hasWaiting() && hasIsrs();
       },
-      false,
       // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
       () => !isBehind() && (hasIsrs() || (this.#isLikelyDifferent && !step.outOfSync)),
     );
     return hasSettled && !isBehind();
   }
 
-  /**
-   * Waits for a condition, or until the lab has been settled for the grace period. Returns false if neither happens in time.
-   * @param isMet Is told whether only the clients are at work that were in the original.
-   * @param isBefore True before the next step, whose wait cannot have taken longer than the step before it.
-   */
-  async #waitUntil(
-    isMet: (isQuiet: boolean) => boolean,
-    isBefore: boolean,
-    canGiveUp = () => true,
-  ): Promise<boolean> {
-    const { clock, recorder } = this.#lab;
-    const { steps } = this.plan.experiment;
-    const index = (this.#next?.number ?? 0) - (isBefore ? 2 : 1);
-    const tookMs = Math.max(0, (steps[index + 1]?.atMs ?? Infinity) - (steps[index]?.atMs ?? Infinity) || 0);
-    const graceMs = this.#isLikelyDifferent ? GRACE_MS.changed : GRACE_MS.unchanged;
-    const patienceMs = this.#hasStalled
-      ? PATIENCE_MS.afterStall
-      : Math.min(tookMs + PATIENCE_MS.extra, PATIENCE_MS.max);
-    // Counting polls instead of reading the clock keeps a stalled machine or a sleeping laptop from using up the time.
-    let settledMs = 0;
-    let quietMs = 0;
-    for (let waitedMs = 0; this.#isActive && waitedMs < patienceMs; waitedMs += POLL_MS) {
-      const busy = recorder.findBusy();
-      const isAsThen =
-        busy?.every((label) => steps[index]?.busy?.includes(this.#toLetter(label) ?? '')) ?? true;
-      settledMs = busy === undefined ? settledMs + POLL_MS : 0;
-      quietMs = isAsThen ? quietMs + POLL_MS : 0;
-      if (isMet(quietMs > 2 * POLL_MS) || (settledMs > graceMs && canGiveUp())) return true;
-      await sleep(clock, POLL_MS);
-    }
-    return quietMs > 0;
-  }
-
   /** Delivers a stepped message that the original did not have here and that no later step names. Returns true if there was one. */
   #deliverUnnamed({ waiting }: ExperimentStep): boolean {
     const later = this.plan.steps
-      .slice(this.#played.length + 1)
+      .slice(this.#judge.played.length + 1)
       .flatMap(({ step: { input } }) => (input !== null && 'message' in input ? input.message : []));
     const isNamed = ({ process, api, phase }: MessageRef) =>
       [...waiting, ...later].some(

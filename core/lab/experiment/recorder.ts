@@ -22,7 +22,14 @@ import { toLabelIndex } from '../clients/producers/process-manager.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { ClusterTopic } from '../sources/cluster.ts';
-import { listAutoSends, listBusyClients, listOutOfSync, listWaiting } from './lab-condition.ts';
+import {
+  describeAutoSend,
+  hasEnded,
+  listAutoSends,
+  listBusyClients,
+  listOutOfSync,
+  listWaiting,
+} from './lab-condition.ts';
 import { type OutcomeListener, OutcomeTracker } from './outcome-tracker.ts';
 import { dateTopics, listTopicNames, mergeTopics, toCreation } from './step-topics.ts';
 
@@ -84,8 +91,8 @@ export class Recorder {
   #lastEntry: Entry | undefined;
   /** The clients whose timeouts the latest step skips to. */
   #skipping: readonly string[] = [];
-  /** The clients that were fenced when the latest step began. */
-  #fencedIds: readonly string[] = [];
+  /** The clients that were fenced or dead when the latest step began. */
+  #endedIds: readonly string[] = [];
   #isClosed = false;
 
   constructor(lab: Pick<LabContext, 'clock' | 'cluster' | 'history' | 'processes'>) {
@@ -185,7 +192,26 @@ export class Recorder {
     return new OutcomeTracker(this.#lab.history, (change) => {
       const step = this.#steps.at(-1);
       if (step && this.#isRecording) step.outcome = addOutcomes(step.outcome, change);
+      for (const letter of change.fenced ?? []) this.#onFenced(letter);
       this.listener?.onOutcome(change);
+    });
+  }
+
+  /** Gives the previous step what an auto-send committed while its successor was starting, because the player performs a step before it sends. */
+  #onFenced(letter: string): void {
+    const [previous, step] = this.#steps.slice(-2);
+    const client = this.#lab.processes.all().find(({ label }) => label === letter);
+    const wasOn = previous?.autoSends?.some(({ process }) => process === letter);
+    if (!previous || !step || !client || !wasOn || !this.#isRecording) return;
+    const progress = describeAutoSend(client);
+    const isSending = progress.isSending || client.state === 'fenced';
+    previous.autoSends = continueAutoSends(previous.autoSends, [{ ...progress, isSending }]);
+    const records = step.outcome.records.filter(
+      (row) => row.process === letter && row.isUncounted && row.status === 'committed',
+    );
+    previous.outcome = addOutcomes(previous.outcome, { records });
+    step.outcome = addOutcomes(step.outcome, {
+      records: records.map((row) => ({ ...row, count: -row.count })),
     });
   }
 
@@ -207,7 +233,7 @@ export class Recorder {
       this.#lastEntry = history.listEntries().at(-1);
     }
     this.#endStep(timedOutId);
-    this.#fencedIds = processes.all().flatMap(({ id, state }) => (state === 'fenced' ? id : []));
+    this.#endedIds = processes.all().flatMap((client) => (hasEnded(client) ? client.id : []));
     const actors = processes.all().filter(({ id }) => processIds.includes(id));
     const step = this.#createStep(action, dateTopics(cluster, listTopicNames(action, actors)));
     const launched = findLaunched(action, actors[0]?.settings);
@@ -292,7 +318,7 @@ export class Recorder {
       .map(({ message }) => message);
     step.autoSends = continueAutoSends(
       step.autoSends,
-      listAutoSends(this.#lab, this.tracker, this.#fencedIds),
+      listAutoSends(this.#lab, this.tracker, this.#endedIds),
     );
     step.outOfSync = outOfSync.length > 0 ? outOfSync : undefined;
     step.busy = this.findBusy(timedOutId);

@@ -4,6 +4,12 @@ import type { RerunChanges, RerunView } from '#core/lab-api/experiment/experimen
 import type { RunResult } from '#core/lab-api/experiment/run-result.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 
+/** A step with its number in the original. */
+export interface PlannedStep {
+  readonly number: number;
+  readonly step: ExperimentStep;
+}
+
 /** Everything that the temporary lab needs of the original run. */
 export interface RerunPlan {
   readonly title: string;
@@ -11,7 +17,7 @@ export interface RerunPlan {
   /** At the first step. */
   readonly transactionVersion: Experiment['transactionVersion'];
   /** The ticked steps, with the transaction version that the user chose. */
-  readonly steps: readonly { readonly number: number; readonly step: ExperimentStep }[];
+  readonly steps: readonly PlannedStep[];
   readonly lists: ReadonlyMap<string, readonly ListRecord[]>;
   readonly changes: Omit<RerunChanges, 'addedCount'>;
   /** The logs of the original run. */

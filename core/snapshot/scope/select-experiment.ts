@@ -85,17 +85,17 @@ class StepSelector {
       if (isKept) this.#kept.push(narrowed);
       const isWhole = isKept && narrowed.started.length === step.started.length;
       isPartial ||= !isWhole && (!filter?.start || isOwn(step));
-      if (!isKept && !isLate) {
-        this.#continueAutoSends(narrowed);
-        if (this.#continueLast(narrowed)) continue;
-      }
+      if (!isKept && !isLate && continueLast(this.#kept, narrowed)) continue;
       // What follows depends on a step that is left out, so it would have other outcomes.
       if (!isKept && hasEffect(narrowed)) {
         isPartial = true;
         break;
       }
     }
-    const steps = this.#kept.filter((step) => !isEmptyEdit(step) || hasEffect(step));
+    const steps: ExperimentStep[] = [];
+    for (const step of this.#kept)
+      if (isEmptyEdit(step) && !hasEffect(step)) continueLast(steps, step);
+      else steps.push(step);
     const isRelevant = (omission: Omission) =>
       (omission !== 'earlierData' || steps.some(({ origin }) => origin === 'earlier')) &&
       (omission !== 'autoSend' ||
@@ -105,30 +105,6 @@ class StepSelector {
     );
     if (isPartial) omissions.add('unexported');
     return { ...this.#experiment, transactionVersion, steps, omissions: [...omissions] };
-  }
-
-  /** Lets the last kept step's auto-sends get as far as they did in a step that is left out, unless that step ends the experiment. */
-  #continueAutoSends(step: ExperimentStep): void {
-    const last = this.#kept.at(-1);
-    if (last === undefined || hasEffect(step)) return;
-    this.#kept.splice(-1, 1, { ...last, autoSends: continueAutoSends(last.autoSends, step.autoSends) });
-  }
-
-  /** Gives the time of a step that is left out to the last kept one, if it only finished that one's work. Returns true if so. */
-  #continueLast({ outcome, waiting, outOfSync, busy }: ExperimentStep): boolean {
-    const last = this.#kept.at(-1);
-    const isFinishing = [...outcome.records, ...outcome.errors].every(({ process }) =>
-      last?.busy?.includes(process),
-    );
-    if (!last?.busy || !isFinishing || outcome.fenced.length > 0) return false;
-    this.#kept.splice(-1, 1, {
-      ...last,
-      outcome: addOutcomes(last.outcome, outcome),
-      waiting,
-      outOfSync,
-      busy,
-    });
-    return true;
   }
 
   #listTopics({ topics, seq }: ExperimentStep): readonly UsedTopic[] {
@@ -242,6 +218,24 @@ class StepSelector {
       },
     } as ExperimentStep;
   }
+}
+
+/** Gives the time of a step that is left out to the last kept one, if it only finished that one's work or had auto-sends. Returns true if so. */
+function continueLast(kept: ExperimentStep[], step: ExperimentStep): boolean {
+  const last = kept.at(-1);
+  const { outcome, autoSends, waiting, outOfSync, busy } = step;
+  const isFinishing =
+    last?.busy !== undefined &&
+    outcome.fenced.length === 0 &&
+    [...outcome.records, ...outcome.errors].every(({ process }) => last.busy?.includes(process));
+  if (last === undefined || (hasEffect(step) && !isFinishing)) return false;
+  kept.splice(-1, 1, {
+    ...last,
+    outcome: addOutcomes(last.outcome, outcome),
+    autoSends: continueAutoSends(last.autoSends, autoSends),
+    ...(isFinishing && { waiting, outOfSync, busy }),
+  });
+  return true;
 }
 
 /** Returns true if a step has an outcome that is compared. */

@@ -1,6 +1,6 @@
 /** Lists and chooses the actions of the model-based test. */
 import { expect } from '@playwright/test';
-import type { SeededRandom } from '#core/sim/seeded-random.ts';
+import type { SeededRandom } from '#core/base/seeded-random.ts';
 import { LessonPage } from '../pages/lesson-page.ts';
 import { listBrokerActions } from './broker-actions.ts';
 import { expectAgreement } from './compare.ts';

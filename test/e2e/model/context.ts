@@ -1,4 +1,4 @@
-import type { SeededRandom } from '#core/sim/seeded-random.ts';
+import type { SeededRandom } from '#core/base/seeded-random.ts';
 import type { LabFixture } from '../lab-fixture.ts';
 import type { LabPage } from '../pages/lab-page.ts';
 import type { Ledger } from './ledger.ts';

@@ -5,7 +5,7 @@
  * `MODEL_SEEDS=7` replays one seed, and `MODEL_SEEDS=1-20` runs a range. `MODEL_BROKERS=3` runs the seeds on three brokers.
  * Odd seeds start with transaction.version 1.
  */
-import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { test as labTest } from '../lab-fixture.ts';
 import { LabPage } from '../pages/lab-page.ts';
 import { chooseAction, listActions, switchProtocol } from './actions.ts';

@@ -1,7 +1,7 @@
 /** Remembers what the page showed after each action, and checks that rewinding to that position shows it again. */
 import { expect, type Page, test } from '@playwright/test';
+import type { SeededRandom } from '#core/base/seeded-random.ts';
 import type { ServerMessage, WindowMessage } from '#core/lab-api/transport.ts';
-import type { SeededRandom } from '#core/sim/seeded-random.ts';
 import type { LabPage } from '../pages/lab-page.ts';
 import { readPage, type ShownPage } from './read-page.ts';
 

@@ -1,5 +1,6 @@
 import { onTestFinished } from 'vitest';
 import type { Network, NetworkSocket } from '#core/base/network.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { Broker } from '#core/broker/broker.ts';
 import type { TransactionVersion } from '#core/broker/settings/finalized-features.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
@@ -14,7 +15,6 @@ import { EventBus } from '#core/events/event-bus.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { SimDisk } from '#core/sim/sim-disk.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';

@@ -1,10 +1,10 @@
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { ClientObserver, ProducerStateNotice } from '#core/client/client-observer.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { KafkaProducerOptions } from '#core/client/producer/create-producer-components.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { ProducerRecord, RecordMetadata } from '#core/client/producer/producer.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import type { ScriptedBrokerOptions } from './scripted-broker.ts';
 import { ScriptedBroker } from './scripted-broker.ts';

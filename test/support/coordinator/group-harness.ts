@@ -1,4 +1,5 @@
 import { requireNonNull } from '#core/base/assert.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { loadXxh3 } from '#core/base/xxh3.ts';
 import type { TopicPartitions } from '#core/coordinator/group/consumer/assignment.ts';
@@ -19,7 +20,6 @@ import { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { FakeTopicImage } from './fake-topic-image.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';

@@ -1,4 +1,5 @@
 import { groupBy } from '#core/base/group-by.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { readTopicId } from '#core/format/partition-metadata.ts';
 import { ClusterFile, NO_LEADER_EPOCH, readClusterState } from '#core/log/directory/cluster-file.ts';
@@ -6,7 +7,6 @@ import { readMetaProperties, writeMetaProperties } from '#core/log/directory/met
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 
 /** Rewrites the metadata of a prepared log directory as if the lab had created its topics, so that a lab accepts it. */
 export function claimDirectory(directory: string): void {

@@ -1,5 +1,6 @@
 /** A user who presses the sandbox's buttons at random, and the logs by which two runs are compared without the player's help. */
 import { sleep } from '#core/base/clock.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { Task } from '#core/base/task.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { planRerun } from '#core/lab/experiment/plan-rerun.ts';
@@ -7,7 +8,6 @@ import { Player } from '#core/lab/experiment/player.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { CallName, InputOf } from '#core/lab-api/contract.ts';
 import type { RerunOptions, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../renderer/features/sandbox/producer/producer-form.ts';
 import { SimLab } from './sim-lab.ts';

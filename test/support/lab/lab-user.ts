@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import type { Platform } from '#core/base/platform.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { chooseAction, type DemoPath } from '#core/lab-api/views/demo-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { sendRecords } from './send-records.ts';
 
 /** The names that the user's own application uses. Each contains `PRIVATE`. */

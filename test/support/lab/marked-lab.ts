@@ -1,9 +1,9 @@
 /** Uses a lab at random. Every record, name and note is a unique marker, so that a search of a file shows whose data it has. */
 import { requireNonNull } from '#core/base/assert.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { listTopicNotes, type Note, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { deleteRecords } from './delete-records.ts';
 import type { ReplayLab } from './replay-lab.ts';

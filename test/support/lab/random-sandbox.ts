@@ -3,9 +3,9 @@
 import { expect } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { createProducerSettings } from './running-lab.ts';
 import { sendRecords } from './send-records.ts';
 import type { SimLab } from './sim-lab.ts';

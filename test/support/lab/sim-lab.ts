@@ -3,6 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { describeInstallation } from '#core/host/installation.ts';
@@ -18,7 +19,6 @@ import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scena
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';
 import { SMALL_INTERNAL_TOPICS } from '../broker/replay-harness.ts';

@@ -1,6 +1,6 @@
 /** The inputs of the snapshot fuzz tests. `SNAPSHOT_SEEDS=7` replays one seed, and `SNAPSHOT_SEEDS=1-1000` runs a range. */
 import type { Random } from '#core/base/random.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { fixturePath } from '../system/files.ts';
 import { type Entries, readEntries } from './edit-archive.ts';
 

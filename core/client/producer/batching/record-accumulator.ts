@@ -1,3 +1,4 @@
+import type { Random } from '#core/base/random.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { BatchCloseReason } from '#core/events/batching.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
@@ -51,7 +52,7 @@ export interface TopicQueues {
  * @see Kafka's `RecordAccumulator`
  */
 export class RecordAccumulator {
-  readonly #platform: ClientPlatform;
+  readonly #random: Random;
   readonly #metadata: Metadata;
   readonly #memory: BufferPool;
   readonly #manager: TransactionManager | undefined;
@@ -64,18 +65,18 @@ export class RecordAccumulator {
   #isClosed = false;
 
   constructor(
-    platform: ClientPlatform,
+    { clock, random }: Pick<ClientPlatform, 'clock' | 'random'>,
     metadata: Metadata,
     memory: BufferPool,
     manager: TransactionManager | undefined,
     options: RecordAccumulatorOptions,
   ) {
-    this.#platform = platform;
+    this.#random = random;
     this.#metadata = metadata;
     this.#memory = memory;
     this.#manager = manager;
     this.options = options;
-    this.factory = new BatchFactory(platform.clock, options);
+    this.factory = new BatchFactory(clock, options);
   }
 
   get topics(): ReadonlyMap<string, TopicQueues> {
@@ -148,7 +149,7 @@ export class RecordAccumulator {
   #getOrCreateTopicQueues(topic: string): TopicQueues {
     let queues = this.#topics.get(topic);
     if (queues === undefined) {
-      const sticky = new BuiltInPartitioner(this.#platform.random, this.options.batchSize);
+      const sticky = new BuiltInPartitioner(this.#random, this.options.batchSize);
       queues = { sticky, partitions: new Map() };
       this.#topics.set(topic, queues);
     }

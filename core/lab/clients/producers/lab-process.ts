@@ -1,4 +1,5 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
+import { murmur2 } from '#core/client/producer/partitioning/partitioner.ts';
 import { RECEIVED_RECORDS_MAX, toOffsetRuns } from '#core/events/client-fields.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Json } from '#core/events/events.ts';
@@ -108,8 +109,10 @@ export class LabProcess implements ProcessListener {
     { resolve(result: CommandResult): void; reject(error: LabError): void }
   >();
   #nextCommandId = 1;
+  #launchCount = 0;
   #generatedCount = 0;
   #listPosition = 0;
+  #autoSendCount = 0;
   /** The number of `setList` commands that await their response. Until then, the process reports positions in its former list. */
   #listChanges = 0;
   #publishedCheckpoint = 0;
@@ -193,6 +196,10 @@ export class LabProcess implements ProcessListener {
   get listPosition(): number {
     return this.#listPosition;
   }
+  /** The number of sends that auto mode has begun since the launch. */
+  get autoSendCount(): number {
+    return this.#autoSendCount;
+  }
   get isAtListEnd(): boolean {
     return this.#listPosition >= (this.settings.list?.count ?? Infinity);
   }
@@ -237,18 +244,23 @@ export class LabProcess implements ProcessListener {
     });
     const { connection, clientId, takeOver } = this.#options;
     const settings = this.#workerSettings;
-    const ready = this.command({ kind: 'start', ...connection, clientId, settings }).then(() => {
-      // Until now, an older instance could still commit.
-      const record = takeOver(this);
-      this.#generatedCount = record.number;
-      this.#letter = record.letter;
-      if (this.settings.list) this.#sendList(this.listCheckpoint.committed, true);
-      if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
-      this.command({ kind: 'continueAfter', record }).catch(() => undefined);
-      if (this.#state === 'starting') this.#transitionTo('running');
-      this.#stateBeforePause = 'running';
-      this.#stopAutoAtEnd();
-    });
+    // The partition of a keyless record can decide its fate, so an experiment that is run again must choose the same.
+    const partitionSeed =
+      this.workspace === 'sandbox' ? murmur2(Buffer.from(`${this.label}-${this.#launchCount++}`)) : null;
+    const ready = this.command({ kind: 'start', ...connection, clientId, settings, partitionSeed }).then(
+      () => {
+        // Until now, an older instance could still commit.
+        const record = takeOver(this);
+        this.#generatedCount = record.number;
+        this.#letter = record.letter;
+        if (this.settings.list) this.#sendList(this.listCheckpoint.committed, true);
+        if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
+        this.command({ kind: 'continueAfter', record }).catch(() => undefined);
+        if (this.#state === 'starting') this.#transitionTo('running');
+        this.#stateBeforePause = 'running';
+        this.#stopAutoAtEnd();
+      },
+    );
     // Callers need not await `ready`: a failure also appears in the process output.
     ready.catch(() => undefined);
     if (this.#isKillRequested) this.#launched.kill();
@@ -292,6 +304,7 @@ export class LabProcess implements ProcessListener {
     this.#exit = null;
     this.#configNotes = [];
     this.#pendingRecords = 0;
+    this.#autoSendCount = 0;
     this.#isKillRequested = false;
     this.#isWaiting = false;
     this.#isMemberBusy = false;
@@ -320,7 +333,7 @@ export class LabProcess implements ProcessListener {
     if (rate !== undefined) this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
   }
 
-  /** While it is driven, an auto-send from a list has no timer, and sends only on the command `runAuto`. */
+  /** While it is driven, an auto-send has no timer, and sends only on the command `runAuto`. */
   setAutoDriven(isDriven: boolean): void {
     if (isDriven === this.#isAutoDriven) return;
     this.#isAutoDriven = isDriven;
@@ -329,7 +342,7 @@ export class LabProcess implements ProcessListener {
 
   get #workerSettings(): ProducerSettings {
     const { settings } = this;
-    return this.#isAutoDriven && settings.list ? { ...settings, transactionsPerSecond: 0 } : settings;
+    return this.#isAutoDriven ? { ...settings, transactionsPerSecond: 0 } : settings;
   }
 
   #sendAuto(): void {
@@ -610,7 +623,9 @@ export class LabProcess implements ProcessListener {
     }
   }
 
-  #count({ generated, pending, listPosition }: Extract<ProducerReport, { kind: 'recordCounts' }>): void {
+  #count(report: Extract<ProducerReport, { kind: 'recordCounts' }>): void {
+    const { generated, pending, listPosition } = report;
+    this.#autoSendCount = report.autoSendCount;
     const position = this.#listChanges > 0 ? this.#listPosition : listPosition;
     if (
       pending === this.#pendingRecords &&

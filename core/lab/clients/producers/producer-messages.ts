@@ -63,6 +63,8 @@ export type ProducerCommand =
       readonly id: number;
       readonly clientId: string;
       readonly settings: ProducerSettings;
+      /** Decides the partitions of its records without a key. Null leaves them to chance. */
+      readonly partitionSeed: number | null;
     })
   /** Follows `start`: sets the name of the last generated record, and starts auto mode. */
   | { readonly kind: 'continueAfter'; readonly id: number; readonly record: RecordName }
@@ -152,6 +154,7 @@ export type ProducerReport =
       readonly kind: 'recordCounts';
       readonly generated: number;
       readonly listPosition: number;
+      readonly autoSendCount: number;
       readonly pending: number;
     }
   /** It is about to send a list's records, up to but not including `to`. */

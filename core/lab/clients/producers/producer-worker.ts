@@ -3,6 +3,7 @@ import { type Cancel, repeat } from '#core/base/clock.ts';
 import type { CpuMeter } from '#core/base/cpu-meter.ts';
 import { describeError } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import type { ClientObserver, ProducerStateNotice } from '#core/client/client-observer.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
@@ -85,6 +86,7 @@ export class ProducerWorker {
   #letter = '';
   #list: IdentifiedList = { id: '', records: [] };
   #listPosition = 0;
+  #autoSendCount = 0;
   #pendingRecords = 0;
   #isCountReportDue = false;
   #auto: AutoSettings = { transactionsPerSecond: 0, recordsPerTransaction: 1 };
@@ -268,6 +270,7 @@ export class ProducerWorker {
         ? new ResponseReporter(settings, (event) => report({ kind: 'response', event })).wrap(observer)
         : observer,
       clientVersion: settings.release ?? settings.profile,
+      partitionRandom: command.partitionSeed === null ? undefined : new SeededRandom(command.partitionSeed),
     });
     for (const note of this.#producer.configNotes) report({ kind: 'configNote', note });
     this.#batchReporter.config = this.#producer.config;
@@ -377,6 +380,7 @@ export class ProducerWorker {
         kind: 'recordCounts',
         generated: this.#generatedCount,
         listPosition: this.#listPosition,
+        autoSendCount: this.#autoSendCount,
         pending: this.#pendingRecords,
       });
     });
@@ -512,13 +516,16 @@ export class ProducerWorker {
     const settings = this.#settings;
     if (settings === undefined || this.#producer === undefined) return;
     const isTransactional = settings.transactionalId !== null;
+    this.#autoSendCount++;
     const failure = await this.#attempt(async () => {
       await this.#sendAutoRecords();
       if (isTransactional) await this.#endTransaction('commit');
     });
-    if (failure !== null && this.#producer?.transactionState === 'ABORTABLE_ERROR') {
+    if (failure === null) return;
+    // It may have failed before it had a record, so that it has not been reported.
+    this.#addPendingRecords(0);
+    if (this.#producer?.transactionState === 'ABORTABLE_ERROR')
       await this.#attempt(() => this.#endTransaction('abort'));
-    }
   }
 
   #onResponse({ api, errors, sizeBytes }: ResponseNotice): void {

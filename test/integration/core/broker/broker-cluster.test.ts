@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { Broker } from '#core/broker/broker.ts';
 import { BrokerCluster, type BrokerClusterOptions } from '#core/broker/broker-cluster.ts';
 import { runControlCommand } from '#core/cli/broker-control.ts';
@@ -19,7 +20,6 @@ import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { ApiDefinition, EncodableRequest } from '#core/protocol/schema/api.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';
 import { buildProduceRequest, TestClient } from '../../../support/broker/broker-harness.ts';

@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { RecipeProgress } from '../../../../renderer/features/sandbox/recipes/recipe-progress.ts';
 import { RECIPES, type Recipe } from '../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';

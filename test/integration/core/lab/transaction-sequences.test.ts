@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Network, NetworkSocket } from '#core/base/network.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { ReplayHarness } from '../../../support/broker/replay-harness.ts';
 import { playScript } from '../../../support/client/script-player.ts';
 import type { TransactionSequence } from '../../../support/client/transaction-scripts.ts';

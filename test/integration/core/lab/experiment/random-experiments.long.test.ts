@@ -1,8 +1,8 @@
 /** A random run that is run again has the same logs, and is never called different. `RERUN_SEEDS=1-500` runs more seeds. */
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import {
   formatPlayed,
   pressAtRandom,
@@ -40,14 +40,12 @@ test.each(sample(SEEDS, { long: 2 }))('does not call a hasty run different (seed
   expect(['same', 'timing'], formatPlayed(view)).toContain(view.end?.verdict);
 });
 
-/** These keep their patterns, whose first send meets a fault. */
-const PATTERN_SEEDS = [27, 63];
-
 /**
- * The other fixed seeds cover an auto-send that is fenced at once (30), that ends before a rejected command (61), that runs step by step
- * (203), and that a processor waits for (241).
+ * A third of the odd seeds keep their patterns. The fixed seeds cover an auto-send whose first send meets a fault (27), that is fenced at
+ * once (30), whose later keys decide an error (33), that ends before a rejected command (61), that runs step by step (203), and that a
+ * processor waits for (241).
  */
-test.each([...new Set([...PATTERN_SEEDS, 30, 61, 203, 241, ...sample(SEEDS, { long: 1 })])])(
+test.each([...new Set([27, 30, 33, 61, 203, 241, ...sample(SEEDS, { long: 1 })])])(
   'does not blame a change for an auto-send (seed %i)',
   async (seed) => {
     const original = await SimLab.start(seed % 5 === 1 ? 3 : 1);
@@ -68,7 +66,7 @@ test.each([...new Set([...PATTERN_SEEDS, 30, 61, 203, 241, ...sample(SEEDS, { lo
       const { id, settings, state, isAtListEnd } = lab.processes.get(letter);
       if (state !== 'running' || random.nextInt(2) === 0) return;
       // The lab rejects a list while its broker is stopped.
-      if (!(settings.list || PATTERN_SEEDS.includes(seed)) || isAtListEnd)
+      if (!(settings.list || seed % 6 === 3) || isAtListEnd)
         await original.settle(setList(call, id, orders).catch(() => undefined));
       else
         await calls[`producers.${settings.transactionsPerSecond > 0 ? 'stop' : 'start'}Auto`]({

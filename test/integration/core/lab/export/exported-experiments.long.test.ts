@@ -2,10 +2,10 @@
 import { join } from 'pathe';
 import { assert, describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { EXPERIMENT_LIMITS, type Experiment } from '#core/lab-api/experiment/experiment.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { deleteRecords } from '../../../../support/lab/delete-records.ts';
@@ -327,6 +327,18 @@ test('ends before a step that is left out but affects the others', async () => {
   await lab.press('producers.send', { process: own });
   const { steps } = await expectToRepeat(driver, await driver.export({ topics: ['orders'] }));
   expect(steps.map(({ call }) => call)).toEqual(['producers.start', 'producers.send', 'producers.commit']);
+});
+
+test('keeps what an auto-send did during the steps that are left out', async () => {
+  const { driver, lab, add, commit } = await start();
+  const process = await add('orders', { template: toOrder('ORD-{n}') });
+  await lab.press('producers.startAuto', { process });
+  await commit(await add('secret'));
+  await lab.press('producers.setRecords', { process, records: { template: toOrder('UNSENT') } });
+  await lab.press('producers.setRecords', { process, records: { template: toOrder('ORDER-{n}') } });
+  await lab.think(2000);
+  await lab.press('producers.stopAuto', { process });
+  await expectToRepeat(driver, await driver.export({ topics: ['orders'] }));
 });
 
 test('has no pattern, list or label of a deleted record', async () => {

@@ -1,10 +1,10 @@
 import { join } from 'pathe';
 import { afterAll, assert, beforeAll, describe, expect, it } from 'vitest';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
 import { pressAtRandom } from '../../../../support/lab/experiment-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';

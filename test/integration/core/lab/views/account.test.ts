@@ -4,7 +4,7 @@
  *   ACCOUNT_DEPTH=4 ACCOUNT_SEEDS=1-500 npx vitest run views/account
  */
 import { describe, it } from 'vitest';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { type Action, ButtonModel } from '../../../../support/account/button-model.ts';
 import { checkAccount } from '../../../../support/account/check-account.ts';
 import { sample } from '../../../../support/sample.ts';

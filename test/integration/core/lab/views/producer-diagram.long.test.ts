@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { createKeyedRecords, createKeylessRecords, createKeys } from '#core/course/steps/producer-helpers.ts';
 import { send, sendLoad } from '#core/lab/runs/producer-actions.ts';
 import { Run } from '#core/lab/runs/runner.ts';
@@ -8,7 +9,6 @@ import { requireCapability } from '#core/lab/sources/cluster.ts';
 import { buildProducerDiagram } from '#core/lab/views/diagrams/producer-diagram.ts';
 import type { ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { compareSize, describeStickyCount } from '../../../../../renderer/drawings/producer/batch-labels.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { FetchContext, FetchSessionRequest } from '#core/broker/replica/fetch-session.ts';
 import { FetchSessionCache } from '#core/broker/replica/fetch-session.ts';
 import type { FetchedPartition, PartitionFetch } from '#core/broker/replica/replica-manager.ts';
 import { createFetchError } from '#core/broker/replica/replica-manager.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 
 function createPartitionFetch(partition: number, fetchOffset = 0): PartitionFetch {

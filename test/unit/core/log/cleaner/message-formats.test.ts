@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { afterEach, expect, test } from 'vitest';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { CODECS } from '#core/protocol/compression/compression.ts';
 import { buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
 import { readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import {
   append,
   buildTestBatch,

@@ -2,12 +2,12 @@ import { existsSync, readdirSync, truncateSync } from 'node:fs';
 import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Clock } from '#core/base/clock.ts';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { LogManager } from '#core/log/log-manager.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import {
   append,
   appendMarker,

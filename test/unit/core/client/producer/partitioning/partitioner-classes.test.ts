@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { getProducerBehavior, parseClientRelease } from '#core/client/client-release.ts';
 import type { TopicInfo } from '#core/client/network/cluster.ts';
 import {
@@ -11,7 +12,6 @@ import {
   RoundRobinPartitioner,
   UniformStickyPartitioner,
 } from '#core/client/producer/partitioning/partitioner-classes.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { ClientHarness, type HarnessProducerOptions } from '../../../../../support/client/client-harness.ts';
 import { createTopicInfo } from '../../../../../support/client/topic-info.ts';
 

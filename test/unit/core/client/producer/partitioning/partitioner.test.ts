@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import {
   BuiltInPartitioner,
   murmur2,
   partitionForKey,
 } from '#core/client/producer/partitioning/partitioner.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { createTopicInfo } from '../../../../../support/client/topic-info.ts';
 
 /** Key, murmur2 hash, and partition for 3, 6, 10 and 12 partitions. The first six keys are from Kafka's `UtilsTest`. */

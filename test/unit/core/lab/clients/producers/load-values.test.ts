@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { LoadValues } from '#core/lab/clients/producers/load-values.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 
 const random = new SeededRandom(3);
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { SeededRandom } from '#core/base/seeded-random.ts';
 import { requireCapability } from '#core/lab/sources/cluster.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SequenceLab } from '../../../../../support/lab/sequence-lab.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);

@@ -1,4 +1,4 @@
-import type { Random } from '#core/base/random.ts';
+import type { Random } from './random.ts';
 
 /** A deterministic random number generator (xorshift32). */
 export class SeededRandom implements Random {

@@ -1,0 +1,67 @@
+import { sleep } from '#core/base/clock.ts';
+import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import type { Lab } from '../lab.ts';
+
+/** How often the player looks at the lab. */
+export const POLL_MS = 10;
+/**
+ * How long a settled lab may take to show an expected outcome, because a request without a waiting sender keeps nothing busy. It is
+ * short where another outcome is likely.
+ */
+const GRACE_MS = { unchanged: 8_000, changed: 600 };
+/** How long a step may keep the lab busy beyond the time that it had in the original, and at most. The latter exceeds `delivery.timeout.ms`. */
+const PATIENCE_MS = { extra: 30_000, max: 150_000, afterStall: 3_000 };
+
+/** What the waits depend on in a run that is being played. */
+export interface WaitingRun {
+  readonly steps: readonly ExperimentStep[];
+  isActive(): boolean;
+  isLikelyDifferent(): boolean;
+  /** Returns the letter that a client of this lab had in the original. */
+  toLetter(label: string): string | undefined;
+}
+
+/** Decides how long the player waits for a condition. */
+export class StepWaiter {
+  /** Set once a step has not ended in time. Later waits are then short. */
+  hasStalled = false;
+  readonly #lab: Lab;
+  readonly #run: WaitingRun;
+
+  constructor(lab: Lab, run: WaitingRun) {
+    this.#lab = lab;
+    this.#run = run;
+  }
+
+  /**
+   * Waits for a condition, or until the lab has been settled for the grace period. Returns false if neither happens in time.
+   * @param index The original's step during whose time the condition came about.
+   * @param isMet Is told whether only the clients are at work that were in the original.
+   */
+  async waitUntil(
+    index: number,
+    isMet: (isQuiet: boolean) => boolean,
+    canGiveUp = () => true,
+  ): Promise<boolean> {
+    const { clock, recorder } = this.#lab;
+    const run = this.#run;
+    const [step, next] = [run.steps[index], run.steps[index + 1]];
+    const tookMs = step ? Math.max(0, (next?.atMs ?? Infinity) - step.atMs) : 0;
+    const graceMs = run.isLikelyDifferent() ? GRACE_MS.changed : GRACE_MS.unchanged;
+    const patienceMs = this.hasStalled
+      ? PATIENCE_MS.afterStall
+      : Math.min(tookMs + PATIENCE_MS.extra, PATIENCE_MS.max);
+    // Counting polls instead of reading the clock keeps a stalled machine or a sleeping laptop from using up the time.
+    let settledMs = 0;
+    let quietMs = 0;
+    for (let waitedMs = 0; run.isActive() && waitedMs < patienceMs; waitedMs += POLL_MS) {
+      const busy = recorder.findBusy();
+      const isAsThen = busy?.every((label) => step?.busy?.includes(run.toLetter(label) ?? '')) ?? true;
+      settledMs = busy === undefined ? settledMs + POLL_MS : 0;
+      quietMs = isAsThen ? quietMs + POLL_MS : 0;
+      if (isMet(quietMs > 2 * POLL_MS) || (settledMs > graceMs && canGiveUp())) return true;
+      await sleep(clock, POLL_MS);
+    }
+    return quietMs > 0;
+  }
+}

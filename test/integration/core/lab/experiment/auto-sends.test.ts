@@ -1,0 +1,235 @@
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { contrastOutcomes } from '#core/lab-api/experiment/describe-outcomes.ts';
+import { describeRerun } from '#core/lab-api/experiment/describe-rerun.ts';
+import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
+import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
+import { formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
+import {
+  A,
+  findFirst,
+  giveOrders,
+  NOTE,
+  ORDERS,
+  readSteps,
+  startShop,
+} from '../../../../support/lab/shop-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+
+test('runs an auto-send again without comparing its count, and counts the records after it', async () => {
+  const lab = await startShop();
+  await lab.press('producers.startAuto', A);
+  await lab.think(5_000);
+  for (const name of ['stopAuto', 'send', 'abort'] as const) await lab.press(`producers.${name}`, A);
+  const view = await (await startRerun(lab.sim)).play();
+  expect(view).toMatchObject({ omissions: ['autoSend'], end: { verdict: 'same' } });
+  expect(describeRerun(view, 'en').body).toContain('their errors are not compared');
+  expect(view.played[2]?.outcome.records).toContainEqual(expect.objectContaining({ isUncounted: true }));
+  expect(view.played.at(-1)?.outcome.records.at(-1)).not.toHaveProperty('isUncounted');
+});
+
+test.each([
+  ['ends', ORDERS.slice(0, 5), ORDERS],
+  ['is cut', ORDERS, ORDERS.toSpliced(5, 1)],
+])('keeps an auto-send from getting to where its first list %s', async (_, first, edited) => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  await giveOrders(lab, first);
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_000);
+  await giveOrders(lab, edited, 2);
+  await lab.think(2_000);
+  for (const name of ['killInTransaction', 'restart', 'stopAuto'] as const)
+    await lab.press(`producers.${name}`, A);
+  const editNumber = readSteps(lab).findLastIndex(({ call }) => call === 'producers.setRecords') + 1;
+  for (const pauseMs of [0, 9_000]) {
+    const { play } = await startRerun(lab.sim, { transactionVersion: 1 });
+    const view = await play((number) => (number === editNumber ? pauseMs : 0));
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  }
+});
+
+test.each([0, 2])('repeats an auto-send whose first record was deleted, after %i others', async (sent) => {
+  const lab = await startShop({ recordsPerTransaction: 2, autoRate: 0.2 });
+  if (sent > 0) for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  await lab.press('producers.startAuto', A);
+  await giveOrders(lab, ORDERS.toSpliced(sent, 1), sent);
+  await lab.think(12_000);
+  await lab.press('producers.stopAuto', A);
+  const editNumber = readSteps(lab).length - 1;
+  let { sim } = lab;
+  // The second round runs the first again, whose list is already cut.
+  for (const pauseMs of [9_000, 0]) {
+    const rerun = await startRerun(sim);
+    const view = await rerun.play((number) => (number === editNumber ? pauseMs : 0));
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    sim = rerun.sim;
+    const logs = String(await readLogs(sim.lab));
+    expect(logs).toContain(`ORD-${1002 + sent}`);
+    expect(logs).not.toMatch(new RegExp(`ORD-${1001 + sent}|x-1`));
+  }
+});
+
+test('waits for an auto-send that finished its list, and counts the records after it', async () => {
+  const lab = await startShop({ recordsPerTransaction: 3 });
+  await lab.press('producers.startAuto', A);
+  await lab.think(9_000);
+  for (const name of ['rewindList', 'send', 'commit', 'send', 'abort'] as const)
+    await lab.press(`producers.${name}`, A);
+  const settings = [{ ...A, key: 'linger.ms', value: '6' }];
+  const { sim, play } = await startRerun(lab.sim, { settings });
+  const view = await play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(await readLogs(sim.lab)).toHaveLength((await readLogs(lab.sim.lab)).length);
+});
+
+/** `wait` lets 2.5 s pass, `edit` deletes the order after the next, and `drop` the first. */
+test.each([
+  'startAuto wait wait stopAuto send commit',
+  'startAuto wait killInTransaction edit startSecondInstance wait',
+  'startAuto wait kill restart wait stopAuto send abort',
+  'startAuto wait pause startSecondInstance wait resume wait',
+  'sendTombstone commit startAuto stopAuto drop startAuto wait',
+  `startAuto ${'wait '.repeat(18)}stopAuto edit startAuto ${'wait '.repeat(5)}rewindList send commit`,
+])('sends the same records of a list at any pace (%#)', async (script) => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  const orders = Array.from({ length: 55 }, (_, index) => ({
+    ...(index > 2 && { topic: 'shop.refunds' }),
+    key: `ORD-${index}`,
+    value: `${NOTE}${index}${NOTE}`,
+    headers: [],
+  }));
+  await giveOrders(lab, orders);
+  for (const name of script.split(' ')) {
+    const position = lab.sim.lab.processes.get('A').listPosition;
+    if (name === 'wait') await lab.think(2_500);
+    else if (name === 'edit') await giveOrders(lab, orders.toSpliced(position + 1, 1), position);
+    else if (name === 'drop') await giveOrders(lab, orders.slice(1));
+    else await lab.press(`producers.${name as 'send'}`, A);
+  }
+  const logs = await readLogs(lab.sim.lab);
+  const settings = [{ ...A, key: 'linger.ms', value: '6' }];
+  for (const pauseMs of [0, 5_000]) {
+    const { sim, play } = await startRerun(lab.sim, { settings });
+    const view = await play(() => pauseMs);
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(await readLogs(sim.lab)).toEqual(logs);
+  }
+});
+
+test.each([
+  ['list', 'enable.idempotence', 'false', /stored twice/],
+  ['list', 'max.request.size', '1000', /Originally.*stored/],
+  ['pattern', 'enable.idempotence', 'false', /stored twice/],
+  ['pattern', 'max.request.size', '10', /Originally.*stored/],
+])('reports what becomes of an auto-sent %s with another %s', async (kind, key, value, sentence) => {
+  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.idempotent };
+  const lab = await startShop({ transactionalId: null, recordsPerTransaction: 1, config });
+  if (kind === 'pattern')
+    await lab.press('producers.setRecords', { ...A, records: { template: DEFAULT_TEMPLATE } });
+  else await giveOrders(lab, ORDERS.with(1, { key: 'ORD-0', value: NOTE.repeat(20), headers: [] }));
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_000);
+  await lab.press('faults.add', { match: { api: 'Produce' }, action: { kind: 'loseResponse' } });
+  await lab.think(9_000);
+  const play = async (change: { key: string; value: string }) =>
+    (await startRerun(lab.sim, { settings: [{ ...A, ...change }] })).play();
+  expect((await play({ key: 'linger.ms', value: '6' })).end?.verdict).toBe('same');
+  const view = await play({ key, value });
+  expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+  const { step, outcome } = requireNonNull(findFirst(view), 'a difference');
+  expect(contrastOutcomes(step.outcome, outcome, 'en').text).toMatch(sentence);
+});
+
+test("does not call a run the same that lacks an auto-send's aborted transaction", async () => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  const action = { kind: 'delay', delayMs: 800, phase: 'response' } as const;
+  await lab.press('faults.add', { match: { api: 'Produce' }, action, when: { kind: 'always' } });
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_000);
+  for (const name of ['kill', 'restart', 'stopAuto'] as const) await lab.press(`producers.${name}`, A);
+  const view = await (await startRerun(lab.sim, { transactionVersion: 1 })).play(() => 2_000);
+  expect(view.end?.verdict, formatPlayed(view)).toBe('timing');
+});
+
+test('gives an auto-send its timer back when the run has ended or was stopped', async () => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_500);
+  await lab.press('topics.create', { topic: 'shop.refunds', partitions: 1 });
+  for (const lastNumber of [3, 4]) {
+    const { sim, play, player } = await startRerun(lab.sim);
+    await play(undefined, lastNumber);
+    if (lastNumber === 3) player.stop();
+    const { listPosition } = sim.lab.processes.get('A');
+    await new StepLab(sim).think(3_500);
+    expect(sim.lab.processes.get('A').listPosition).toBe(listPosition + 3);
+  }
+});
+
+test('waits for the kill that ends an auto-send', async () => {
+  const lab = await startShop();
+  const action = { kind: 'delay', delayMs: 300, phase: 'response' } as const;
+  await lab.press('faults.add', { match: { api: 'Produce' }, action, when: { kind: 'always' } });
+  for (const name of ['startAuto', 'killInTransaction', 'restart', 'stopAuto'] as const) {
+    await lab.press(`producers.${name}`, A);
+    await lab.think(2_000);
+  }
+  const view = await (await startRerun(lab.sim, { transactionVersion: 1 })).play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+});
+
+const PATTERN = { key: 'ORD-{x}{n}', value: `${NOTE}{n}${NOTE}`, headers: [] };
+const HARMLESS = [{ ...A, key: 'linger.ms', value: '6' }];
+
+test.each([
+  ['startAuto wait wait stopAuto send commit', PATTERN],
+  ['startAuto wait killInTransaction restart wait pause startSecondInstance wait resume wait', PATTERN],
+  ['startAuto wait stopAuto sendTombstone commit', { ...PATTERN, value: null }],
+])('sends the same records of a pattern at any pace (%#)', async (script, template) => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  await lab.press('producers.setRecords', { ...A, records: { template } });
+  for (const name of script.split(' '))
+    await (name === 'wait' ? lab.think(2_500) : lab.press(`producers.${name as 'send'}`, A));
+  const logs = await readLogs(lab.sim.lab);
+  for (const pauseMs of [0, 5_000]) {
+    const { sim, play } = await startRerun(lab.sim, { settings: HARMLESS });
+    const view = await play(() => pauseMs);
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(await readLogs(sim.lab)).toEqual(logs);
+  }
+});
+
+test.each(['start', 'startSecondInstance'])(
+  'repeats what an auto-send sent until %s fenced it',
+  async (call) => {
+    const lab = await startShop({ recordsPerTransaction: 1 });
+    await lab.press('producers.startAuto', A);
+    await lab.think(2_000);
+    const action = { kind: 'delay', delayMs: 2_300, phase: 'request' } as const;
+    await lab.press('faults.add', { match: { api: 'InitProducerId' }, action });
+    if (call === 'start')
+      await lab.press('producers.start', {
+        ...DEFAULT_SETTINGS,
+        topic: 'shop.orders',
+        transactionalId: 'order-svc',
+      });
+    else await lab.press('producers.startSecondInstance', A);
+    await lab.think(3_200);
+    const { sim, play } = await startRerun(lab.sim, { settings: HARMLESS });
+    const view = await play();
+    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(await readLogs(sim.lab)).toEqual(await readLogs(lab.sim.lab));
+  },
+);
+
+test('reports what a kill does to an auto-send without its transactional ID', async () => {
+  const lab = await startShop({ recordsPerTransaction: 1 });
+  await lab.press('producers.startAuto', A);
+  await lab.think(2_000);
+  for (const name of ['killInTransaction', 'restart', 'stopAuto'] as const)
+    await lab.press(`producers.${name}`, A);
+  const settings = [{ ...A, key: 'transactional.id', value: null }];
+  const view = await (await startRerun(lab.sim, { settings })).play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+});
