@@ -139,7 +139,7 @@ export async function startRerun(
   const plan = await original.settle(
     planRerun(lab, await lab.getSource({ source }), { ...defaults, ...options }, task),
   );
-  // The original's seed repeats its member IDs, and so its assignments, but would give a new list the ID of a restored one.
+  // The original's seed repeats its backoffs, and so the order of timeouts, but would give a new list the ID of a restored one.
   const seed = plan.steps.some(({ step }) => step.call === 'clients.restore') ? 2 : 1;
   const sim = await SimLab.start(plan.experiment.brokerCount, { seed });
   sim.lab.cluster.control?.setTransactionVersion(plan.transactionVersion);
