@@ -107,12 +107,24 @@ test('a paste replaces the selected part of a list that has Windows line ends', 
   await expect(count).toHaveText('1,005 records');
 });
 
-test('a list with a mistake is still in the editor after it was closed', { tag: '@long' }, async ({
+test('an edit with a mistake is still in the editor after it was closed', { tag: '@long' }, async ({
   page,
   lab,
 }) => {
   const { ui, a, editor, text } = await openListEditor(page, lab.url);
   const { nextRecord } = a;
+  const reminder = ui.client('A').getByText('Your last edit has a mistake');
+  await editor.getByRole('radio', { name: 'Pattern' }).click();
+  await editor.getByRole('button', { name: 'Headers and partition' }).click();
+  await editor.getByLabel('Headers').fill('source: checkout');
+  await editor.getByLabel('Value').fill(ORDERS[0] ?? '');
+  await page.keyboard.press('Escape');
+  await expect(reminder).toBeVisible();
+  await nextRecord.click();
+  await expect(editor.getByLabel('Value')).toHaveValue(ORDERS[0] ?? '');
+  await expect(editor.getByLabel('Headers')).toHaveValue('source: checkout');
+
+  await editor.getByRole('radio', { name: 'List' }).click();
   const list = ORDERS.slice(0, 3).join('\n');
   await text.fill(list);
   await expect(editor.getByRole('status')).toHaveText('3 records');
@@ -121,7 +133,6 @@ test('a list with a mistake is still in the editor after it was closed', { tag: 
   await expect(editor.getByRole('alert')).toContainText('unchanged');
   await text.press('Escape');
   await expect(editor).toBeHidden();
-  const reminder = ui.client('A').getByText('Your last edit has a mistake');
   await expect(reminder).toBeVisible();
 
   await nextRecord.click();

@@ -14,7 +14,7 @@ import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { GUARANTEES } from './producer/producer-form.ts';
-import { type ListDraft, RecordsEditor, type RecordsMode } from './records/records-editor.svelte.ts';
+import { type RecordsDraft, RecordsEditor, type RecordsMode } from './records/records-editor.svelte.ts';
 import { SteppingStore } from './stepping/stepping-store.svelte.ts';
 
 /** The tabs of the main panel. */
@@ -50,7 +50,7 @@ export class SandboxStore {
   /** For each producer, the list that its last editor could not store, and the records that it was to replace. */
   readonly #drafts = new SvelteMap<
     string,
-    { readonly draft: ListDraft | undefined; readonly base: string }
+    { readonly draft: RecordsDraft | undefined; readonly base: string }
   >();
   /** The external clients that a live headline has named, each with the kinds of its moments. */
   readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
@@ -235,8 +235,8 @@ export class SandboxStore {
     if (draft) this.recordsEditor.resume(draft);
   }
 
-  /** Returns the list that a producer's last editor could not store, unless it would replace what another instance has got since. */
-  findDraft(processId: string): ListDraft | undefined {
+  /** Returns the records that a producer's last editor could not store, unless it would replace what another instance has got since. */
+  findDraft(processId: string): RecordsDraft | undefined {
     const { draft, base } = this.#drafts.get(processId) ?? {};
     return base === this.#identifyRecords(processId) ? draft : undefined;
   }
@@ -250,7 +250,7 @@ export class SandboxStore {
     );
   }
 
-  /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported, and a list is kept for correction. */
+  /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported, and kept for correction. */
   closeRecords(editor = this.recordsEditor): void {
     if (editor === null || editor !== this.recordsEditor) return;
     this.recordsEditor = null;

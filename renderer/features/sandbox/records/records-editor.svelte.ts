@@ -24,8 +24,11 @@ export const EDITABLE_LENGTH_MAX = 65_536;
 
 /** The kind of records that a producer sends. */
 export type RecordsMode = 'pattern' | 'list';
-/** The text of a list, and how it is to be read. */
-export type ListDraft = Pick<RecordsEditor, 'text' | 'fileName' | 'choices'>;
+/** A pattern or list as it was typed. */
+export type RecordsDraft = Pick<
+  RecordsEditor,
+  'mode' | 'pattern' | 'topic' | 'text' | 'fileName' | 'choices'
+>;
 type OwnRecords = InputOf<'producers.setRecords'>['records'];
 
 /** The fields of the open editor of a producer's records. Every valid edit is stored in the lab, which owns the records. */
@@ -73,10 +76,10 @@ export class RecordsEditor {
     this.#queue = settings.list ? this.#load(settings.list) : Promise.resolve();
   }
 
-  /** The list that the lab does not have yet, or has rejected. */
-  get draft(): ListDraft | undefined {
-    const { mode, text, fileName, choices } = this;
-    return mode === 'list' && this.#unsaved.has('records') ? { text, fileName, choices } : undefined;
+  /** The records that the lab does not have yet, or has rejected. */
+  get draft(): RecordsDraft | undefined {
+    const { mode, pattern, topic, text, fileName, choices } = this;
+    return this.#unsaved.has('records') ? { mode, pattern, topic, text, fileName, choices } : undefined;
   }
 
   /** True while an edit waits for the pause in typing, or for the lab. */
@@ -90,9 +93,9 @@ export class RecordsEditor {
   }
 
   /** Continues with the `draft` of an earlier editor. */
-  resume({ fileName, ...draft }: ListDraft): void {
+  resume({ fileName, ...draft }: RecordsDraft): void {
     this.fileName = fileName;
-    this.choose({ mode: 'list', ...draft });
+    this.choose(draft);
   }
 
   /** Applies typing, and stores it after a pause. */
