@@ -51,10 +51,22 @@ export class AutoSendFates {
     const rows = [...this.#original, ...this.#observed].flat();
     const letters = [...new Set(rows.map(({ process }) => process))];
     const isExact = hasSameSteps && letters.every((letter) => repeatsAutoSend(this.#steps, letter));
-    const examples = new Map(rows.map((row) => [toFate(row, isExact), row]));
-    const differences = [...examples.values()].flatMap((row) => this.#compareFate(row, isExact) ?? []);
+    // How many records a retry repeats depends on the moments of the sends.
+    const repeating = letters.filter(
+      (letter) => hasDuplicates(this.#original, letter) && hasDuplicates(this.#observed, letter),
+    );
+    const toFate = ({ process, status, copies }: RecordChange) =>
+      [isExact || process, status, copies > 1 && !repeating.includes(process)].join(' ');
+    const examples = new Map(rows.map((row) => [toFate(row), row]));
+    const differences = [...examples].flatMap(
+      ([fate, row]) => this.#compareFate(row, (each) => toFate(each) === fate, isExact) ?? [],
+    );
     if (differences.length === 0) return undefined;
-    const index = Math.min(...differences.map((each) => each.index));
+    // A loss, an abort or a duplicate explains the other numbers, which can differ earlier because a send is slower.
+    const causes = differences.filter(
+      ({ original, observed }) => isExact && ![...original, ...observed].every(isUsual),
+    );
+    const index = Math.min(...(causes.length > 0 ? causes : differences).map((each) => each.index));
     const first = differences.filter((each) => each.index === index);
     return {
       index,
@@ -66,9 +78,12 @@ export class AutoSendFates {
   }
 
   /** Compares the records that have the fate of one row. */
-  #compareFate(row: RecordChange, isExact: boolean): FateDifference | undefined {
-    const fate = toFate(row, isExact);
-    const pick = (run: Run) => run.map((rows) => rows.filter((each) => toFate(each, isExact) === fate));
+  #compareFate(
+    row: RecordChange,
+    isAlike: (other: RecordChange) => boolean,
+    isExact: boolean,
+  ): FateDifference | undefined {
+    const pick = (run: Run) => run.map((rows) => rows.filter(isAlike));
     const [original, observed] = [pick(this.#original), pick(this.#observed)];
     const [was, is] = [accumulate(original, isExact), accumulate(observed, isExact)];
     const shortfall = (was.at(-1) ?? 0) - (is.at(-1) ?? 0);
@@ -80,12 +95,11 @@ export class AutoSendFates {
   }
 
   /** Returns false if the moments of the sends can explain that one run lacks a row's fate from a step on. */
-  #isCertain({ process, status, copies }: RecordChange, index: number, isMissing: boolean): boolean {
-    if (repeatsAutoSend(this.#steps.slice(0, index + 1), process)) return true;
+  #isCertain(row: RecordChange, index: number, isMissing: boolean): boolean {
+    if (repeatsAutoSend(this.#steps.slice(0, index + 1), row.process)) return true;
     // Both runs send in the same steps, which is enough to meet a fault, and to store a record.
     if (!isMissing) return this.#steps[index]?.call === 'faults.add';
-    const isUsual = copies <= 1 && (status === 'stored' || status === 'committed');
-    return isUsual && !this.#observed.flat().some((row) => row.process === process);
+    return isUsual(row) && !this.#observed.flat().some(({ process }) => process === row.process);
   }
 
   #select(rows: readonly RecordChange[]): RecordChange[] {
@@ -93,9 +107,14 @@ export class AutoSendFates {
   }
 }
 
-/** Returns the key under which a row's records are compared. */
-function toFate({ process, status, copies }: RecordChange, isExact: boolean): string {
-  return [isExact || process, status, copies > 1].join(' ');
+function isUsual({ status, copies }: RecordChange): boolean {
+  return copies <= 1 && (status === 'stored' || status === 'committed');
+}
+
+/** Returns true if a producer has duplicated records at the end of a run. */
+function hasDuplicates(run: Run, letter: string): boolean {
+  const rows = run.flat().filter(({ process, copies }) => process === letter && copies > 1);
+  return rows.reduce((sum, { count }) => sum + count, 0) > 0;
 }
 
 /** Returns the number of records after each step, or else 1 for any. */

@@ -70,11 +70,11 @@ export class AutoSends {
     }
   }
 
-  /** Returns true while an auto-send has yet to begin or finish a send of this step. */
-  isBehind(step: ExperimentStep): boolean {
+  /** Returns true while an auto-send has yet to begin or finish a send of this step. The `blocked` letters need not finish. */
+  isBehind(step: ExperimentStep, blocked: readonly string[]): boolean {
     return this.#list(step).some(
-      ({ client, sendCount, isSending }) =>
-        this.#mustSend(client, sendCount) || (client.isBusy && !isSending),
+      ({ client, process, sendCount, isSending }) =>
+        this.#mustSend(client, sendCount) || (client.isBusy && !isSending && !blocked.includes(process)),
     );
   }
 

@@ -76,6 +76,15 @@ export function listOutOfSync(lab: ObservedLab): readonly number[] {
   return [...new Set(missing)].sort();
 }
 
+/** Returns a text that names the high watermarks which records wait behind. It is empty if all records are replicated. */
+export function describeUnreplicated(lab: ObservedLab): string {
+  return listReplicated(lab)
+    .flatMap(({ highWatermark, logEndOffset }, index) =>
+      highWatermark < logEndOffset ? `${index}@${highWatermark}` : [],
+    )
+    .join();
+}
+
 /** Returns true if the brokers that were out of sync in another lab are so here. That lab can have had more topics. */
 export function hasIsrsOf(lab: ObservedLab, outOfSync: readonly number[] = []): boolean {
   const replicating = new Set(listReplicated(lab).flatMap(({ replicas }) => replicas));

@@ -67,7 +67,7 @@ export class Player implements Rerun {
     this.#autoSends = new AutoSends(lab.clock, this.#clients, plan.experiment.steps);
     this.#judge = new Judge(plan);
     this.#waiter = new StepWaiter(lab, {
-      steps: plan.experiment.steps,
+      plan,
       isActive: () => this.#isActive,
       isLikelyDifferent: () => this.#isLikelyDifferent,
       toLetter: this.#toLetter,
@@ -308,18 +308,19 @@ export class Player implements Rerun {
     const lab = this.#lab;
     const hasWaiting = () => listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
     const hasIsrs = () => hasIsrsOf(lab, step.outOfSync);
-    const isBehind = () => this.#autoSends.isBehind(step);
+    let isBehind = false;
     const hasSettled = await this.#waiter.waitUntil(
       number - 1,
-      (isQuiet) => {
+      (isQuiet, blocked) => {
         if (this.#deliverUnnamed(step)) return false;
         this.#autoSends.advance(step, isQuiet);
-        return isQuiet && !isBehind() && this.#judge.hasOutcomeOf(step) && hasWaiting() && hasIsrs();
+        isBehind = this.#autoSends.isBehind(step, blocked);
+        return isQuiet && !isBehind && this.#judge.hasOutcomeOf(step) && hasWaiting() && hasIsrs();
       },
       // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
-      () => !isBehind() && (hasIsrs() || (this.#isLikelyDifferent && !step.outOfSync)),
+      () => !isBehind && (hasIsrs() || (this.#isLikelyDifferent && !step.outOfSync)),
     );
-    return hasSettled && !isBehind();
+    return hasSettled && !isBehind;
   }
 
   /** Delivers a stepped message that the original did not have here and that no later step names. Returns true if there was one. */

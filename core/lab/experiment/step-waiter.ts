@@ -1,6 +1,7 @@
 import { sleep } from '#core/base/clock.ts';
-import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import type { Lab } from '../lab.ts';
+import { describeUnreplicated } from './lab-condition.ts';
+import type { RerunPlan } from './rerun.ts';
 
 /** How often the player looks at the lab. */
 export const POLL_MS = 10;
@@ -11,10 +12,12 @@ export const POLL_MS = 10;
 const GRACE_MS = { unchanged: 8_000, changed: 600 };
 /** How long a step may keep the lab busy beyond the time that it had in the original, and at most. The latter exceeds `delivery.timeout.ms`. */
 const PATIENCE_MS = { extra: 30_000, max: 150_000, afterStall: 3_000 };
+/** How long a high watermark must stand still until replication counts as held. */
+const HELD_MS = 300;
 
 /** What the waits depend on in a run that is being played. */
 export interface WaitingRun {
-  readonly steps: readonly ExperimentStep[];
+  readonly plan: RerunPlan;
   isActive(): boolean;
   isLikelyDifferent(): boolean;
   /** Returns the letter that a client of this lab had in the original. */
@@ -27,6 +30,9 @@ export class StepWaiter {
   hasStalled = false;
   readonly #lab: Lab;
   readonly #run: WaitingRun;
+  /** The result of `describeUnreplicated` at the last poll, and for how long it has been the same. */
+  #unreplicated = '';
+  #heldMs = 0;
 
   constructor(lab: Lab, run: WaitingRun) {
     this.#lab = lab;
@@ -36,16 +42,17 @@ export class StepWaiter {
   /**
    * Waits for a condition, or until the lab has been settled for the grace period. Returns false if neither happens in time.
    * @param index The original's step during whose time the condition came about.
-   * @param isMet Is told whether only the clients are at work that were in the original.
+   * @param isMet Is told whether only the clients are at work that were in the original, and the letters of those that are not waited for.
    */
   async waitUntil(
     index: number,
-    isMet: (isQuiet: boolean) => boolean,
+    isMet: (isQuiet: boolean, blocked: readonly string[]) => boolean,
     canGiveUp = () => true,
   ): Promise<boolean> {
     const { clock, recorder } = this.#lab;
     const run = this.#run;
-    const [step, next] = [run.steps[index], run.steps[index + 1]];
+    const { steps } = run.plan.experiment;
+    const [step, next] = [steps[index], steps[index + 1]];
     const tookMs = step ? Math.max(0, (next?.atMs ?? Infinity) - step.atMs) : 0;
     const graceMs = run.isLikelyDifferent() ? GRACE_MS.changed : GRACE_MS.unchanged;
     const patienceMs = this.hasStalled
@@ -55,13 +62,31 @@ export class StepWaiter {
     let settledMs = 0;
     let quietMs = 0;
     for (let waitedMs = 0; run.isActive() && waitedMs < patienceMs; waitedMs += POLL_MS) {
-      const busy = recorder.findBusy();
-      const isAsThen = busy?.every((label) => step?.busy?.includes(run.toLetter(label) ?? '')) ?? true;
-      settledMs = busy === undefined ? settledMs + POLL_MS : 0;
+      const blocked = this.#listBlocked();
+      const busy = recorder.findBusy()?.map((label) => run.toLetter(label) ?? '');
+      const isSettled =
+        busy === undefined || (busy.length > 0 && busy.every((each) => blocked.includes(each)));
+      const isAsThen = busy?.every((each) => blocked.includes(each) || step?.busy?.includes(each)) ?? true;
+      settledMs = isSettled ? settledMs + POLL_MS : 0;
       quietMs = isAsThen ? quietMs + POLL_MS : 0;
-      if (isMet(quietMs > 2 * POLL_MS) || (settledMs > graceMs && canGiveUp())) return true;
+      if (isMet(quietMs > 2 * POLL_MS, blocked) || (settledMs > graceMs && canGiveUp())) return true;
       await sleep(clock, POLL_MS);
     }
     return quietMs > 0;
+  }
+
+  /**
+   * Returns the letters of the producers with changed `acks` while replication is held. The original went on without their ACKs, and
+   * waiting for them would add timeouts and retries that its steps left no time for. Call it once in each poll.
+   */
+  #listBlocked(): readonly string[] {
+    const letters = this.#run.plan.changes.settings.flatMap(({ process, key }) =>
+      key === 'acks' ? process : [],
+    );
+    if (letters.length === 0) return [];
+    const unreplicated = describeUnreplicated(this.#lab);
+    this.#heldMs = unreplicated !== '' && unreplicated === this.#unreplicated ? this.#heldMs + POLL_MS : 0;
+    this.#unreplicated = unreplicated;
+    return this.#heldMs >= HELD_MS ? letters : [];
   }
 }

@@ -15,6 +15,7 @@ import {
   readSteps,
   startShop,
 } from '../../../../support/lab/shop-lab.ts';
+import type { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
 
 test('runs an auto-send again without comparing its count, and counts the records after it', async () => {
@@ -232,4 +233,58 @@ test('reports what a kill does to an auto-send without its transactional ID', as
   const settings = [{ ...A, key: 'transactional.id', value: null }];
   const view = await (await startRerun(lab.sim, { settings })).play();
   expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+});
+
+test.each(['startAuto', 'send'] as const)(
+  'does not wait for held replication after a change to acks=all (%s)',
+  async (call) => {
+    const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce, acks: '1' };
+    const lab = await startShop({ transactionalId: null, recordsPerTransaction: 1, config }, 3);
+    await giveOrders(
+      lab,
+      ORDERS.map((order) => ({ ...order, partition: 0 })),
+    );
+    for (const name of ['send', 'send'] as const) await lab.press(`producers.${name}`, A);
+    const action = { kind: 'hold', phase: 'response' } as const;
+    await lab.press('faults.add', {
+      match: { api: 'Fetch', fromBroker: true },
+      action,
+      when: { kind: 'always' },
+    });
+    await lab.press(`producers.${call}`, A);
+    await lab.think(2_000);
+    const { leader = 0 } = lab.sim.lab.cluster.metadata.partitions('shop.orders')[0] ?? {};
+    await lab.press('broker.crash', { nodeId: leader });
+    await lab.press('faults.remove', { id: lab.sim.lab.faults.rules[0]?.id ?? 0 });
+    await lab.think(9_000);
+    const { sim, play } = await startRerun(lab.sim, { settings: [{ ...A, key: 'acks', value: 'all' }] });
+    const view = await play();
+    expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+    expect(describeRerun(view, 'en').body).toMatch(/Originally.*lost/);
+    const listKeys = async (each: SimLab) => (await readLogs(each.lab)).join().match(/ORD-1003/g);
+    expect(await listKeys(lab.sim)).toBeNull();
+    expect(await listKeys(sim), formatPlayed(view)).toHaveLength(1);
+    expect(
+      sim.lab.recorder
+        .read()
+        .steps.flatMap(({ outcome }) => outcome.records)
+        .filter(({ copies }) => copies > 1),
+    ).toEqual([]);
+  },
+);
+
+test('does not compare how many records a lost ACK duplicates, which depends on the moments of the sends', async () => {
+  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce };
+  const lab = await startShop({ transactionalId: null, recordsPerTransaction: 1, autoRate: 20, config });
+  await giveOrders(
+    lab,
+    ORDERS.map((order) => ({ ...order, partition: 0 })),
+  );
+  await lab.press('faults.add', { match: { api: 'Produce' }, action: { kind: 'loseResponse' } });
+  await lab.press('producers.startAuto', A);
+  await lab.think(9_000);
+  const { sim, play } = await startRerun(lab.sim, { settings: [{ ...A, key: 'linger.ms', value: '120' }] });
+  const view = await play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect((await readLogs(sim.lab)).length).toBeGreaterThan((await readLogs(lab.sim.lab)).length);
 });
