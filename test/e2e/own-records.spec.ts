@@ -118,8 +118,12 @@ test('an edit with a mistake is still in the editor after it was closed', { tag:
   await editor.getByRole('button', { name: 'Headers and partition' }).click();
   await editor.getByLabel('Headers').fill('source: checkout');
   await editor.getByLabel('Value').fill(ORDERS[0] ?? '');
+  await editor.getByRole('radio', { name: 'List' }).click();
   await page.keyboard.press('Escape');
   await expect(reminder).toBeVisible();
+  await ui.button('Run again').click();
+  await expect(page.getByRole('dialog')).toContainText('has a mistake');
+  await page.keyboard.press('Escape');
   await nextRecord.click();
   await expect(editor.getByLabel('Value')).toHaveValue(ORDERS[0] ?? '');
   await expect(editor.getByLabel('Headers')).toHaveValue('source: checkout');

@@ -47,7 +47,7 @@ export class SandboxStore {
   #isPinned = $state(false);
   /** The clients that had a card when the user chose one. */
   #idsWhenPinned: readonly string[] = [];
-  /** For each producer, the list that its last editor could not store, and the records that it was to replace. */
+  /** For each producer, the pattern or list that its last editor could not store, and the records that it was to replace. */
   readonly #drafts = new SvelteMap<
     string,
     { readonly draft: RecordsDraft | undefined; readonly base: string }
@@ -68,7 +68,7 @@ export class SandboxStore {
       [],
       async (ref) => (await session.call('clients.external', ref)).value,
     );
-    $effect(() => desktop?.setEditRejected(this.#hasRejectedEdit));
+    $effect(() => desktop?.setEditRejected(this.hasRejectedEdit));
     let expiresAtMs: number | undefined = $state();
     this.headline = new SourceView<HeadlineView>(
       source.cluster,
@@ -230,9 +230,9 @@ export class SandboxStore {
     if (process === null) return;
     this.pinClient(process);
     this.recordsEditor = new RecordsEditor(this.#labWindow, process);
-    if (mode) this.recordsEditor.mode = mode;
     const draft = this.findDraft(processId);
     if (draft) this.recordsEditor.resume(draft);
+    if (mode) this.recordsEditor.mode = mode;
   }
 
   /** Returns the records that a producer's last editor could not store, unless it would replace what another instance has got since. */
@@ -242,7 +242,7 @@ export class SandboxStore {
   }
 
   /** True while there is an edit with a mistake, which only this page has. */
-  get #hasRejectedEdit(): boolean {
+  get hasRejectedEdit(): boolean {
     const editor = this.recordsEditor;
     if (editor?.isRejected) return true;
     return [...this.#drafts].some(

@@ -61,6 +61,8 @@ export class RecordsEditor {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The number of calls of `save` that have not ended. */
   #saveCount = 0;
+  /** True while the lab lacks `pattern`, which outlasts a look at an empty list. */
+  #isPatternUnsaved = $state(false);
   /** The position in `records`, which outlasts a switch to the pattern. */
   #position = 0;
   /** The text of `records`. */
@@ -79,7 +81,9 @@ export class RecordsEditor {
   /** The records that the lab does not have yet, or has rejected. */
   get draft(): RecordsDraft | undefined {
     const { mode, pattern, topic, text, fileName, choices } = this;
-    return this.#unsaved.has('records') ? { mode, pattern, topic, text, fileName, choices } : undefined;
+    const draft = { mode, pattern, topic, text, fileName, choices };
+    if (this.#unsaved.has('records')) return draft;
+    return this.#isPatternUnsaved ? { ...draft, mode: 'pattern' } : undefined;
   }
 
   /** True while an edit waits for the pause in typing, or for the lab. */
@@ -89,12 +93,15 @@ export class RecordsEditor {
 
   /** True while the lab lacks an edit because of a mistake. */
   get isRejected(): boolean {
-    return this.problem !== undefined && this.#unsaved.size > 0;
+    return (
+      (this.problem !== undefined && this.#unsaved.size > 0) || (this.#isPatternUnsaved && !this.isSaving)
+    );
   }
 
   /** Continues with the `draft` of an earlier editor. */
   resume({ fileName, ...draft }: RecordsDraft): void {
     this.fileName = fileName;
+    this.#isPatternUnsaved = draft.mode === 'pattern';
     this.choose(draft);
   }
 
@@ -225,7 +232,7 @@ export class RecordsEditor {
       const set = (records?: OwnRecords) =>
         session.call('producers.setRecords', { process: this.processId, records, count });
       if (!parts.includes('records')) await set();
-      else if (this.mode === 'pattern') await set(this.#readPattern());
+      else if (this.mode === 'pattern') await this.#storePattern(set);
       else if (this.text.trim() === '') await set();
       else await this.#storeList(set);
       this.problem = undefined;
@@ -239,10 +246,12 @@ export class RecordsEditor {
     }
   }
 
-  #readPattern(): OwnRecords {
+  async #storePattern(set: (records: OwnRecords) => Promise<unknown>): Promise<void> {
+    this.#isPatternUnsaved = true;
     const template = parsePattern(this.pattern);
     if (typeof template === 'string') throw new MessageError(recordMessage(`records.field.${template}`));
-    return { template: { ...template, topic: this.topic } };
+    await set({ template: { ...template, topic: this.topic } });
+    this.#isPatternUnsaved = false;
   }
 
   async #storeList(set: (records: OwnRecords) => Promise<unknown>): Promise<void> {
@@ -266,5 +275,6 @@ export class RecordsEditor {
     await set({ upload, name, reading, position });
     this.records = records;
     this.#storedText = text;
+    this.#isPatternUnsaved = false;
   }
 }
