@@ -123,13 +123,19 @@ async function play(lab: Lab, print: (line: string) => void, signal: AbortSignal
   let view = await calls['experiments.describe'](null);
   if (view?.title) print(view.title);
   for (const omission of view?.omissions ?? []) print(`Note: ${describeOmission(omission, 'en')}`);
+  const printed: PlayedStep[] = [];
   while (view?.end === null) {
-    const printedCount = view.played.length;
     view = await calls['experiments.next']({ number: view.next?.number ?? view.stepCount });
-    for (const line of view?.played.slice(printedCount).flatMap(formatStep) ?? []) print(line);
+    const added = view?.played.slice(printed.length) ?? [];
+    printed.push(...added);
+    for (const line of added.flatMap(formatStep)) print(line);
   }
   if (!view?.end)
     throw new CommandError(`the temporary lab did not start. ${lab.brokerFallback?.reason.text ?? ''}`);
+  const revised = view.played.find(({ status }, index) => status !== printed[index]?.status);
+  if (revised)
+    for (const line of ['Auto-sent records, compared over the whole run:', ...formatStep(revised)])
+      print(line);
   return { view, verdict: view.end.verdict };
 }
 

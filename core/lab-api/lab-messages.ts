@@ -141,6 +141,8 @@ export const labMessage = defineMessages({
     'Its outcome cannot be compared, because Doctor aborted a transaction in the original run.',
   'lab.rerun.earlierData':
     'Its outcome cannot be compared, because the topics of the original run had earlier data.',
+  'lab.rerun.keyless':
+    'Its outcome cannot be compared, because records without a key can go to other partitions when the batches change.',
   'lab.rerun.cutList':
     'This run needs records that were not kept, because they were edited or removed unsent.',
   'lab.rerun.overfull': 'The logs of the temporary lab exceeded 1 GiB, so its clients were killed.',

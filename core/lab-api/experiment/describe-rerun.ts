@@ -111,7 +111,8 @@ function explainVerdict(result: Result, detail: Detail, language: ScenarioLangua
   }
   if (end === null || end.verdict === 'incomplete') {
     const failed = played.find(({ status, reason }) => status === 'skipped' || reason !== undefined);
-    return failed ? [formatText(language, 'incomplete', { step: nameStep(failed, true) })] : [];
+    const key = failed?.reason?.key === 'lab.rerun.keyless' ? 'keyless' : 'incomplete';
+    return failed ? [formatText(language, key, { step: nameStep(failed, true) })] : [];
   }
   const [first, ...others] = played
     .filter(({ status }) => status === 'differs' || status === 'timing')

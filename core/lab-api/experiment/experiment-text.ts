@@ -130,6 +130,8 @@ const en = {
   later: 'Then {step} differs. {contrast}',
   'timeout.new': '{timeout} ran out for {process} before step {number}, in this run only.',
   'timeout.old': '{timeout} ran out for {process} at step {number}, in the original run only.',
+  keyless:
+    'At {step}, records without a key can have been on other partitions, so the runs cannot be compared.',
   incomplete: 'It failed at {step}, which could not be repeated.',
 };
 
@@ -260,6 +262,7 @@ const ko: Record<ExperimentTextKey, string> = {
   later: '{step}도 다릅니다. {contrast}',
   'timeout.new': '이번 실행에서만 {number}단계 전에 {process}의 {timeout:이/가} 지났습니다.',
   'timeout.old': '원래 실행에서만 {number}단계에서 {process}의 {timeout:이/가} 지났습니다.',
+  keyless: '{step}에서 키가 없는 레코드의 파티션이 달랐을 수 있어 두 실행을 비교할 수 없습니다.',
   incomplete: '{step}에서 실패했습니다. 이 단계를 그대로 반복하지 못했습니다.',
 };
 

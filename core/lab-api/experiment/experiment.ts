@@ -16,8 +16,8 @@ const list = <Item extends v.GenericSchema>(item: Item, max = STEP_ITEMS_MAX) =>
   v.pipe(v.array(item), v.maxLength(max), v.readonly());
 
 /**
- * The statuses of a record that reached the leader's log. `stored` is outside a transaction. `lost`: a failover removed it again.
- * A record that no broker stored has no status, and its step has the error instead.
+ * The statuses of a record that reached the leader's log. `stored` is outside a transaction. `lost`: a failover removed it after its ACK.
+ * A record that no broker stored or acknowledged has no status, and its step has the error instead.
  */
 export const RECORD_STATUSES = ['stored', 'open', 'committed', 'aborted', 'lost'] as const;
 

@@ -6,7 +6,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { AutoSendFates } from './auto-send-fates.ts';
 import type { Deviation } from './auto-sends.ts';
 import type { PlannedStep, RerunPlan } from './rerun.ts';
-import { findUnrepeatedCause } from './unrepeated-cause.ts';
+import { changesOnlyBatches, findUnrepeatedCause, hasSameFailures } from './unrepeated-cause.ts';
 
 /**
  * Compares the outcomes of a run that is being played with the original's, and decides whether a difference can come from timing or from
@@ -20,6 +20,8 @@ export class Judge {
   hasOtherTiming = false;
   /** Set once a step has needed records that the plan lacks. */
   hasLackedRecords = false;
+  /** Set once records without a key have gone to a topic with several partitions. */
+  hasKeylessRecords = false;
   readonly #plan: RerunPlan;
   readonly #fates: AutoSendFates;
   /** The outcomes since the last comparison, in the original and now, and of the latest step alone. */
@@ -48,6 +50,12 @@ export class Judge {
 
   get #hasSameSteps(): boolean {
     return this.#plan.changes.unticked.length + this.addedCount === 0;
+  }
+
+  get #canHaveOtherPartitions(): boolean {
+    return (
+      this.hasKeylessRecords && changesOnlyBatches({ ...this.#plan.changes, addedCount: this.addedCount })
+    );
   }
 
   get #isAtLastStep(): boolean {
@@ -103,7 +111,12 @@ export class Judge {
     this.played.push(
       isDeferred || (reason === undefined && isSame)
         ? { number, step, outcome: this.#latest, status: isUnneeded ? 'unneeded' : 'same' }
-        : { number, step: { ...step, outcome: expected }, outcome, ...this.#explain(number, isSame, reason) },
+        : {
+            number,
+            step: { ...step, outcome: expected },
+            outcome,
+            ...this.#explain(number, expected, outcome, reason),
+          },
     );
   }
 
@@ -129,28 +142,39 @@ export class Judge {
       ],
     });
     const isTiming = this.hasOtherTiming || !this.isChanged || !found.isCertain;
+    const cause = this.#findCause([...found.original, ...found.observed].some(({ copies }) => copies !== 1));
     this.played[found.index] = {
       ...played,
       step: { ...played.step, outcome: count(played.step.outcome, found.original) },
       outcome: count(played.outcome, found.observed),
-      ...(this.hasLackedRecords
-        ? { status: 'skipped', reason: labMessage('lab.rerun.cutList') }
+      ...(cause
+        ? { status: 'skipped', reason: labMessage(`lab.rerun.${cause}`) }
         : { status: isTiming ? 'timing' : 'differs' }),
     };
+  }
+
+  /** Returns why this run's records can have ended otherwise without the fault of a change, if they can. */
+  #findCause(dependsOnPartitions: boolean): 'cutList' | 'keyless' | undefined {
+    if (this.hasLackedRecords) return 'cutList';
+    return dependsOnPartitions && this.#canHaveOtherPartitions ? 'keyless' : undefined;
   }
 
   /** Returns the status of a step that failed or has another outcome. */
   #explain(
     number: number,
-    isSame: boolean,
+    expected: Outcome,
+    observed: Outcome,
     reason: Message | undefined,
   ): Pick<PlayedStep, 'status' | 'reason'> {
     const { experiment } = this.#plan;
     const isLoose = this.#isPaced || experiment.omissions.includes('autoSend');
     if (this.hasOtherTiming || (!this.isChanged && isLoose)) return { status: 'timing', reason };
     // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
-    if (isSame || (reason !== undefined && !this.isChanged)) return { status: 'skipped', reason };
-    const cause = this.hasLackedRecords ? 'cutList' : findUnrepeatedCause(experiment, number, this.isChanged);
+    if (isSameOutcome(expected, observed) || (reason !== undefined && !this.isChanged))
+      return { status: 'skipped', reason };
+    const cause =
+      this.#findCause(hasSameFailures(expected, observed)) ??
+      findUnrepeatedCause(experiment, number, this.isChanged);
     return cause
       ? { status: 'skipped', reason: labMessage(`lab.rerun.${cause}`) }
       : { status: 'differs', reason };

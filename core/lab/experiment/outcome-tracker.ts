@@ -23,6 +23,8 @@ export class OutcomeTracker {
   readonly automatic = new Set<string>();
   /** The topics that have records of an auto-send. */
   readonly automaticTopics = new Set<string>();
+  /** The topics that have records without a key. */
+  readonly keylessTopics = new Set<string>();
   readonly #history: History;
   readonly #report: OutcomeListener;
   readonly #rows = new WeakMap<Batch, RecordChange>();
@@ -85,7 +87,7 @@ export class OutcomeTracker {
     const { batch, sent } = attempt;
     const before = this.#rows.get(batch);
     if (before === undefined && !isNew) return;
-    const { copies } = getFate(batch, PRESENT);
+    const { copies, isAcknowledged } = getFate(batch, PRESENT);
     const found = copies[0] && partition.getStatus(copies[0], PRESENT);
     const status =
       found === 'open' || found === 'committed' || found === 'aborted' ? found : found ? 'stored' : 'lost';
@@ -97,11 +99,13 @@ export class OutcomeTracker {
       topic: partition.topic,
       status,
       copies: copies.length / distinct,
-      count: sent.recordCount * distinct,
+      // A record is not lost while its producer still awaits the ACK, and can send it again.
+      count: status === 'lost' && !isAcknowledged ? 0 : sent.recordCount * distinct,
       labels: sent.records.slice(0, OUTCOME_LABELS_MAX).map((record) => formatRecordName(record)),
       ...(isUncounted && { isUncounted }),
     };
     if (isUncounted) this.automaticTopics.add(row.topic);
+    if (sent.records.some(({ key }) => key === null)) this.keylessTopics.add(row.topic);
     this.#open[status === 'open' ? 'add' : 'delete'](copy);
     this.#rows.set(batch, row);
     if (before?.status === status && before.copies === row.copies && before.count === row.count) return;

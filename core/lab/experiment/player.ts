@@ -164,6 +164,10 @@ export class Player implements Rerun {
 
   #onOutcome(change: Partial<Outcome>): void {
     if (this.#isAside) return;
+    const { cluster, recorder } = this.#lab;
+    this.#judge.hasKeylessRecords ||= [...recorder.tracker.keylessTopics].some(
+      (topic) => cluster.metadata.partitions(topic).length > 1,
+    );
     this.#judge.observe(renameClients(change, this.#toLetter), this.#playing !== undefined);
   }
 

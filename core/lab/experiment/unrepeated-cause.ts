@@ -1,6 +1,7 @@
 /** Tells a difference that comes from what an experiment does not repeat from one that a change has made. */
-import type { Experiment, ExperimentStep, Omission } from '#core/lab-api/experiment/experiment.ts';
+import type { Experiment, ExperimentStep, Omission, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
+import type { RerunChanges } from '#core/lab-api/experiment/experiment-contract.ts';
 
 /** The omissions that can have affected the experiment's own clients. */
 const CAUSES = ['external', 'doctor', 'earlierData'] as const satisfies readonly Omission[];
@@ -13,6 +14,28 @@ export function findUnrepeatedCause(
 ): (typeof CAUSES)[number] | undefined {
   const cause = CAUSES.find((each) => omissions.includes(each));
   return cause && (!isChanged || hasOtherInput(steps.slice(0, number))) ? cause : undefined;
+}
+
+/** Returns true if every change is one of the batches, whose sizes decide when records without a key go to the next partition. */
+export function changesOnlyBatches({
+  settings,
+  transactionVersion,
+  unticked,
+  addedCount,
+}: RerunChanges): boolean {
+  return (
+    settings.length > 0 &&
+    settings.every(({ key }) => /^(batch\.size|linger\.ms|compression\.)/.test(key)) &&
+    transactionVersion === null &&
+    unticked.length + addedCount === 0
+  );
+}
+
+/** Returns false if only one of two outcomes has a client fail, which the partitions of its records do not explain. */
+export function hasSameFailures(a: Outcome, b: Outcome): boolean {
+  const listFailed = ({ errors, fenced }: Outcome) =>
+    [...new Set([...errors.map(({ process }) => process), ...fenced])].sort().join();
+  return listFailed(a) === listFailed(b);
 }
 
 /** Returns true if one instance of a processor wrote more records than the experiment had put in its input. */

@@ -137,6 +137,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rerun.external': '원래 실행에는 외부 프로그램이 참여했으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.doctor': '원래 실행에서는 진단 화면에서 트랜잭션을 중단했으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.earlierData': '원래 실행의 토픽에는 이전 데이터가 있었으므로 결과를 비교할 수 없습니다.',
+  'lab.rerun.keyless':
+    '배치가 달라지면 키가 없는 레코드가 다른 파티션으로 갈 수 있으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.cutList':
     '이번 실행에 필요한 목록의 일부가 전송 전에 수정되거나 삭제되어 남아 있지 않으므로 결과를 비교할 수 없습니다.',
   'lab.rerun.overfull': '임시 실습 환경의 로그가 1 GiB를 넘어 클라이언트를 강제 종료했습니다.',

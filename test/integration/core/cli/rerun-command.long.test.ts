@@ -8,6 +8,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import type { Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { RECIPES, type Recipe } from '../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
+import { A, startShop } from '../../../support/lab/shop-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
 import { RecipeUser } from '../../../support/recipes/recipe-user.ts';
 import { sample } from '../../../support/sample.ts';
@@ -76,6 +77,17 @@ describe('the first difference', () => {
     const again = await runCli('rerun', saved);
     expect(again.status, again.out).toBe(0);
     expect(again.out).not.toContain('fenced');
+  });
+
+  it('of auto-sent records is marked after the last step', async () => {
+    const lab = await startShop({ recordsPerTransaction: 1 });
+    await lab.press('producers.startAuto', A);
+    await lab.think(2_000);
+    await lab.press('producers.stopAuto', A);
+    const file = await new ReplayLab(lab.sim).export();
+    const { status, out } = await runCli('rerun', file, '--set', 'A:transactional.id=');
+    expect(status, out).toBe(1);
+    expect(out).toMatch(/ 4 {2}.*\n.*whole run:\n +3 {2}.*\n +\[differs] Originally.*committed/);
   });
 
   it('of a lost ACK with idempotence is that the record is stored once', async () => {

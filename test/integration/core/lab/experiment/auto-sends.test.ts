@@ -3,6 +3,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { contrastOutcomes } from '#core/lab-api/experiment/describe-outcomes.ts';
 import { describeRerun } from '#core/lab-api/experiment/describe-rerun.ts';
 import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
+import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
 import { formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
@@ -15,7 +16,6 @@ import {
   readSteps,
   startShop,
 } from '../../../../support/lab/shop-lab.ts';
-import type { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
 
 test('runs an auto-send again without comparing its count, and counts the records after it', async () => {
@@ -235,41 +235,64 @@ test('reports what a kill does to an auto-send without its transactional ID', as
   expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
 });
 
+/** Sends with acks=1 while replication is held, and kills the leader before it is released. */
+async function loseLeader(
+  call: 'startAuto' | 'send',
+  orders: readonly ListRecord[],
+  recordsPerTransaction = 1,
+): Promise<StepLab> {
+  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce, acks: '1' };
+  const lab = await startShop({ transactionalId: null, recordsPerTransaction, config }, 3);
+  await giveOrders(lab, orders);
+  for (const name of ['send', 'send'] as const) await lab.press(`producers.${name}`, A);
+  const action = { kind: 'hold', phase: 'response' } as const;
+  await lab.press('faults.add', {
+    match: { api: 'Fetch', fromBroker: true },
+    action,
+    when: { kind: 'always' },
+  });
+  await lab.press(`producers.${call}`, A);
+  await lab.think(2_000);
+  const { leader = 0 } = lab.sim.lab.cluster.metadata.partitions('shop.orders')[0] ?? {};
+  await lab.press('broker.crash', { nodeId: leader });
+  await lab.think(2_000);
+  await lab.press('faults.remove', { id: lab.sim.lab.faults.rules[0]?.id ?? 0 });
+  await lab.think(9_000);
+  return lab;
+}
+
 test.each(['startAuto', 'send'] as const)(
-  'does not wait for held replication after a change to acks=all (%s)',
+  'shows that acks=all loses nothing, without waiting for held replication (%s)',
   async (call) => {
-    const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce, acks: '1' };
-    const lab = await startShop({ transactionalId: null, recordsPerTransaction: 1, config }, 3);
-    await giveOrders(
-      lab,
+    const lab = await loseLeader(
+      call,
       ORDERS.map((order) => ({ ...order, partition: 0 })),
     );
-    for (const name of ['send', 'send'] as const) await lab.press(`producers.${name}`, A);
-    const action = { kind: 'hold', phase: 'response' } as const;
-    await lab.press('faults.add', {
-      match: { api: 'Fetch', fromBroker: true },
-      action,
-      when: { kind: 'always' },
-    });
-    await lab.press(`producers.${call}`, A);
-    await lab.think(2_000);
-    const { leader = 0 } = lab.sim.lab.cluster.metadata.partitions('shop.orders')[0] ?? {};
-    await lab.press('broker.crash', { nodeId: leader });
-    await lab.press('faults.remove', { id: lab.sim.lab.faults.rules[0]?.id ?? 0 });
-    await lab.think(9_000);
     const { sim, play } = await startRerun(lab.sim, { settings: [{ ...A, key: 'acks', value: 'all' }] });
     const view = await play();
     expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
     expect(describeRerun(view, 'en').body).toMatch(/Originally.*lost/);
-    const listKeys = async (each: SimLab) => (await readLogs(each.lab)).join().match(/ORD-1003/g);
-    expect(await listKeys(lab.sim)).toBeNull();
-    expect(await listKeys(sim), formatPlayed(view)).toHaveLength(1);
-    expect(
-      sim.lab.recorder
-        .read()
-        .steps.flatMap(({ outcome }) => outcome.records)
-        .filter(({ copies }) => copies > 1),
-    ).toEqual([]);
+    expect(String(await readLogs(lab.sim.lab))).not.toContain('ORD-1003');
+    expect(String(await readLogs(sim.lab))).toContain('ORD-1003');
+    const rows = sim.lab.recorder.read().steps.flatMap(({ outcome }) => outcome.records);
+    expect(rows.filter(({ status, copies }) => status === 'lost' || copies > 2)).toEqual([]);
+  },
+);
+
+test.each(['startAuto', 'send'] as const)(
+  'does not blame other batches for the partitions of keyless records (%s)',
+  async (call) => {
+    const orders = Array.from({ length: 400 }, (_, index) => ({
+      key: null,
+      value: `${NOTE}${index}${NOTE}`,
+      headers: [],
+    }));
+    const lab = await loseLeader(call, orders, 35);
+    const view = await (
+      await startRerun(lab.sim, { settings: [{ ...A, key: 'batch.size', value: '2048' }] })
+    ).play();
+    expect(view.end?.verdict, formatPlayed(view)).toBe('incomplete');
+    expect(describeRerun(view, 'en').body).toContain('without a key');
   },
 );
 
