@@ -114,6 +114,14 @@ test('an edit with a mistake is still in the editor after it was closed', { tag:
   const { ui, a, editor, text } = await openListEditor(page, lab.url);
   const { nextRecord } = a;
   const reminder = ui.client('A').getByText('Your last edit has a mistake');
+  // A look at the other mode gives up nothing.
+  await text.fill('{"orderId":1}\n{"orderId":');
+  await editor.getByRole('radio', { name: 'Pattern' }).click();
+  await page.keyboard.press('Escape');
+  await expect(reminder).toBeVisible();
+  await nextRecord.click();
+  await expect(text).toHaveValue('{"orderId":1}\n{"orderId":');
+  await text.fill('');
   await editor.getByRole('radio', { name: 'Pattern' }).click();
   await editor.getByRole('button', { name: 'Headers and partition' }).click();
   await editor.getByLabel('Headers').fill('source: checkout');

@@ -1,3 +1,4 @@
+import { SvelteSet } from 'svelte/reactivity';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { describeError, type Message, MessageError } from '#core/base/message.ts';
 import { decodeUserText } from '#core/base/user-text.ts';
@@ -28,7 +29,7 @@ export type RecordsMode = 'pattern' | 'list';
 export type RecordsDraft = Pick<
   RecordsEditor,
   'mode' | 'pattern' | 'topic' | 'text' | 'fileName' | 'choices'
->;
+> & { readonly rejected: readonly RecordsMode[] };
 type OwnRecords = InputOf<'producers.setRecords'>['records'];
 
 /** The fields of the open editor of a producer's records. Every valid edit is stored in the lab, which owns the records. */
@@ -61,8 +62,8 @@ export class RecordsEditor {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The number of calls of `save` that have not ended. */
   #saveCount = 0;
-  /** True while the lab lacks `pattern`, which outlasts a look at an empty list. */
-  #isPatternUnsaved = $state(false);
+  /** The modes whose fields have a mistake. It outlasts a look at the other mode. */
+  readonly #rejected = new SvelteSet<RecordsMode>();
   /** The position in `records`, which outlasts a switch to the pattern. */
   #position = 0;
   /** The text of `records`. */
@@ -80,10 +81,10 @@ export class RecordsEditor {
 
   /** The records that the lab does not have yet, or has rejected. */
   get draft(): RecordsDraft | undefined {
-    const { mode, pattern, topic, text, fileName, choices } = this;
-    const draft = { mode, pattern, topic, text, fileName, choices };
-    if (this.#unsaved.has('records')) return draft;
-    return this.#isPatternUnsaved ? { ...draft, mode: 'pattern' } : undefined;
+    const { pattern, topic, text, fileName, choices } = this;
+    const rejected = [...this.#rejected];
+    const mode = this.#unsaved.has('records') ? this.mode : rejected[0];
+    return mode && { mode, pattern, topic, text, fileName, choices, rejected };
   }
 
   /** True while an edit waits for the pause in typing, or for the lab. */
@@ -93,15 +94,13 @@ export class RecordsEditor {
 
   /** True while the lab lacks an edit because of a mistake. */
   get isRejected(): boolean {
-    return (
-      (this.problem !== undefined && this.#unsaved.size > 0) || (this.#isPatternUnsaved && !this.isSaving)
-    );
+    return (this.problem !== undefined && this.#unsaved.size > 0) || this.#rejected.size > 0;
   }
 
   /** Continues with the `draft` of an earlier editor. */
-  resume({ fileName, ...draft }: RecordsDraft): void {
+  resume({ fileName, rejected, ...draft }: RecordsDraft): void {
     this.fileName = fileName;
-    this.#isPatternUnsaved = draft.mode === 'pattern';
+    for (const mode of rejected) this.#rejected.add(mode);
     this.choose(draft);
   }
 
@@ -222,6 +221,8 @@ export class RecordsEditor {
     const parts = [...this.#unsaved];
     if (parts.length === 0) return;
     const { session, labStore } = this.#labWindow;
+    const mode = parts.includes('records') ? this.mode : undefined;
+    const isUnedited = this.#isUnedited();
     this.#unsaved.clear();
     this.isSaving = true;
     this.#position = labStore.findProcess(this.processId)?.list?.position ?? this.#position;
@@ -231,14 +232,17 @@ export class RecordsEditor {
         throw new MessageError(recordMessage('records.field.count', { max: RECORD_COUNT_MAX }));
       const set = (records?: OwnRecords) =>
         session.call('producers.setRecords', { process: this.processId, records, count });
-      if (!parts.includes('records')) await set();
-      else if (this.mode === 'pattern') await this.#storePattern(set);
-      else if (this.text.trim() === '') await set();
+      if (mode === undefined) await set();
+      else if (mode === 'pattern') await set(this.#readPattern());
+      else if (isUnedited) await set();
       else await this.#storeList(set);
       this.problem = undefined;
+      if (mode && isUnedited) this.#rejected.delete(mode);
+      else if (mode) this.#rejected.clear();
       await labStore.reloadClients();
     } catch (error) {
       for (const part of parts) this.#unsaved.add(part);
+      if (mode) this.#rejected.add(mode);
       this.problem = describeError(error);
       throw labError('WINDOW', this.problem);
     } finally {
@@ -246,12 +250,17 @@ export class RecordsEditor {
     }
   }
 
-  async #storePattern(set: (records: OwnRecords) => Promise<unknown>): Promise<void> {
-    this.#isPatternUnsaved = true;
+  /** Returns true if the fields of the mode are no edit of the records: an empty list, or the pattern that the producer has. */
+  #isUnedited(): boolean {
+    if (this.mode === 'list') return this.text.trim() === '';
+    const { list, template } = this.#labWindow.labStore.findProcess(this.processId)?.settings ?? {};
+    return !list && JSON.stringify(this.pattern) === JSON.stringify(toPatternForm(template));
+  }
+
+  #readPattern(): OwnRecords {
     const template = parsePattern(this.pattern);
     if (typeof template === 'string') throw new MessageError(recordMessage(`records.field.${template}`));
-    await set({ template: { ...template, topic: this.topic } });
-    this.#isPatternUnsaved = false;
+    return { template: { ...template, topic: this.topic } };
   }
 
   async #storeList(set: (records: OwnRecords) => Promise<unknown>): Promise<void> {
@@ -275,6 +284,5 @@ export class RecordsEditor {
     await set({ upload, name, reading, position });
     this.records = records;
     this.#storedText = text;
-    this.#isPatternUnsaved = false;
   }
 }
