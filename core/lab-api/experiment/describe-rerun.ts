@@ -58,9 +58,15 @@ export function describeRerun(
   return {
     headline: isCaused
       ? blame(named?.kind ?? 'count', named?.params ?? { count: changes.length })
-      : formatText(language, `headline.${verdict}`),
+      : formatText(language, `headline.${verdict === 'incomplete' ? findFailure(result).kind : verdict}`),
     body: body ?? shorten(bodies.at(-1) ?? '', 2 * ROOM.line),
   };
+}
+
+/** Returns the first step that could not be repeated. With the kind `keyless`, it ran but cannot be compared. */
+function findFailure({ played }: Result) {
+  const failed = played.find(({ status, reason }) => status === 'skipped' || reason !== undefined);
+  return { failed, kind: failed?.reason?.key === 'lab.rerun.keyless' ? 'keyless' : 'incomplete' } as const;
 }
 
 /** Returns the scope of the verdict `same`. Neither a step that only one run has nor what consumers read is compared. */
@@ -110,9 +116,8 @@ function explainVerdict(result: Result, detail: Detail, language: ScenarioLangua
     ];
   }
   if (end === null || end.verdict === 'incomplete') {
-    const failed = played.find(({ status, reason }) => status === 'skipped' || reason !== undefined);
-    const key = failed?.reason?.key === 'lab.rerun.keyless' ? 'keyless' : 'incomplete';
-    return failed ? [formatText(language, key, { step: nameStep(failed, true) })] : [];
+    const { failed, kind } = findFailure(result);
+    return failed ? [formatText(language, kind, { step: nameStep(failed, true) })] : [];
   }
   const [first, ...others] = played
     .filter(({ status }) => status === 'differs' || status === 'timing')

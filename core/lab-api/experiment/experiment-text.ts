@@ -117,6 +117,7 @@ const en = {
   'headline.same': 'The result is the same as in the original run.',
   'headline.differs': 'Nothing was changed, but the result differs.',
   'headline.timing': 'The result differs as a matter of timing.',
+  'headline.keyless': 'The runs cannot be compared.',
   'headline.incomplete': 'The run could not be completed.',
   step: 'step {number}{hasName, select, true { ({name})} other {}}',
   same: 'The runs do not differ: every step led to the same records, statuses and errors.',
@@ -131,7 +132,7 @@ const en = {
   'timeout.new': '{timeout} ran out for {process} before step {number}, in this run only.',
   'timeout.old': '{timeout} ran out for {process} at step {number}, in the original run only.',
   keyless:
-    'At {step}, records without a key can have been on other partitions, so the runs cannot be compared.',
+    'At {step}, records without a key may have been on other partitions, because the batches have changed.',
   incomplete: 'It failed at {step}, which could not be repeated.',
 };
 
@@ -251,6 +252,7 @@ const ko: Record<ExperimentTextKey, string> = {
   'headline.same': '원래 실행과 결과가 같습니다.',
   'headline.differs': '바꾼 것이 없는데 결과가 달라졌습니다.',
   'headline.timing': '타이밍 때문에 결과가 달라졌습니다.',
+  'headline.keyless': '두 실행을 비교할 수 없습니다.',
   'headline.incomplete': '실행을 끝까지 마치지 못했습니다.',
   step: '{number}단계{hasName, select, true {({name})} other {}}',
   same: '두 실행에 차이가 없습니다. 모든 단계에서 레코드, 상태, 오류가 같았습니다.',
@@ -262,7 +264,7 @@ const ko: Record<ExperimentTextKey, string> = {
   later: '{step}도 다릅니다. {contrast}',
   'timeout.new': '이번 실행에서만 {number}단계 전에 {process}의 {timeout:이/가} 지났습니다.',
   'timeout.old': '원래 실행에서만 {number}단계에서 {process}의 {timeout:이/가} 지났습니다.',
-  keyless: '{step}에서 키가 없는 레코드의 파티션이 달랐을 수 있어 두 실행을 비교할 수 없습니다.',
+  keyless: '{step}에서 배치가 달라져 키가 없는 레코드가 다른 파티션에 있었을 수 있습니다.',
   incomplete: '{step}에서 실패했습니다. 이 단계를 그대로 반복하지 못했습니다.',
 };
 

@@ -34,6 +34,11 @@ export function addOutcomes(a: Outcome, b: Partial<Outcome>): Outcome {
   };
 }
 
+/** Returns false for records that were lost, aborted or duplicated. */
+export function isUsual({ status, copies }: RecordChange): boolean {
+  return copies === 1 && status !== 'aborted';
+}
+
 /** Returns what is compared of an outcome, as one text for each fact. */
 function listFacts({ records, errors, fenced }: Outcome): readonly string[] {
   return [

@@ -1,6 +1,6 @@
 import type { ExperimentStep, RecordChange } from '#core/lab-api/experiment/experiment.ts';
 import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
-import { addOutcomes, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
+import { addOutcomes, isUsual, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import type { RerunPlan } from './rerun.ts';
 
 /** The rows of each played step. */
@@ -25,11 +25,13 @@ export interface FateDifference {
  */
 export class AutoSendFates {
   readonly #steps: readonly ExperimentStep[];
+  readonly #changes: RerunPlan['changes']['settings'];
   readonly #producers: ReadonlySet<string>;
   readonly #original: Run;
   readonly #observed: Run;
 
-  constructor({ experiment, steps }: RerunPlan) {
+  constructor({ experiment, steps, changes }: RerunPlan) {
+    this.#changes = changes.settings;
     const producers = listClients(experiment.steps).filter(({ settings }) => !settings.consumer);
     this.#producers = new Set(producers.map(({ process }) => process));
     this.#steps = steps.map(({ step }) => step);
@@ -62,11 +64,11 @@ export class AutoSendFates {
       ([fate, row]) => this.#compareFate(row, (each) => toFate(each) === fate, isExact) ?? [],
     );
     if (differences.length === 0) return undefined;
+    const certain = differences.filter(({ isCertain }) => isCertain);
     // A loss, an abort or a duplicate explains the other numbers, which can differ earlier because a send is slower.
-    const causes = differences.filter(
-      ({ original, observed }) => isExact && ![...original, ...observed].every(isUsual),
-    );
-    const index = Math.min(...(causes.length > 0 ? causes : differences).map((each) => each.index));
+    const causes = certain.filter(({ original, observed }) => ![...original, ...observed].every(isUsual));
+    const telling = [causes, certain].find(({ length }) => length > 0) ?? differences;
+    const index = Math.min(...telling.map((each) => each.index));
     const first = differences.filter((each) => each.index === index);
     return {
       index,
@@ -97,6 +99,8 @@ export class AutoSendFates {
   /** Returns false if the moments of the sends can explain that one run lacks a row's fate from a step on. */
   #isCertain(row: RecordChange, index: number, isMissing: boolean): boolean {
     if (repeatsAutoSend(this.#steps.slice(0, index + 1), row.process)) return true;
+    const hasOtherAcks = this.#changes.some(({ process, key }) => process === row.process && key === 'acks');
+    if (row.status === 'lost' && hasOtherAcks) return true;
     // Both runs send in the same steps, which is enough to meet a fault, and to store a record.
     if (!isMissing) return this.#steps[index]?.call === 'faults.add';
     return isUsual(row) && !this.#observed.flat().some(({ process }) => process === row.process);
@@ -105,10 +109,6 @@ export class AutoSendFates {
   #select(rows: readonly RecordChange[]): RecordChange[] {
     return rows.filter((row) => row.isUncounted && row.status !== 'open' && this.#producers.has(row.process));
   }
-}
-
-function isUsual({ status, copies }: RecordChange): boolean {
-  return copies <= 1 && (status === 'stored' || status === 'committed');
 }
 
 /** Returns true if a producer has duplicated records at the end of a run. */

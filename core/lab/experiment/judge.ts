@@ -6,7 +6,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { AutoSendFates } from './auto-send-fates.ts';
 import type { Deviation } from './auto-sends.ts';
 import type { PlannedStep, RerunPlan } from './rerun.ts';
-import { changesOnlyBatches, findUnrepeatedCause, hasSameFailures } from './unrepeated-cause.ts';
+import { canComeFromBatches, findUnrepeatedCause, hasSameMishaps } from './unrepeated-cause.ts';
 
 /**
  * Compares the outcomes of a run that is being played with the original's, and decides whether a difference can come from timing or from
@@ -50,12 +50,6 @@ export class Judge {
 
   get #hasSameSteps(): boolean {
     return this.#plan.changes.unticked.length + this.addedCount === 0;
-  }
-
-  get #canHaveOtherPartitions(): boolean {
-    return (
-      this.hasKeylessRecords && changesOnlyBatches({ ...this.#plan.changes, addedCount: this.addedCount })
-    );
   }
 
   get #isAtLastStep(): boolean {
@@ -141,12 +135,18 @@ export class Judge {
         ...rows.map(({ isUncounted: _, ...row }) => row),
       ],
     });
+    const [expected, outcome] = [
+      count(played.step.outcome, found.original),
+      count(played.outcome, found.observed),
+    ];
     const isTiming = this.hasOtherTiming || !this.isChanged || !found.isCertain;
-    const cause = this.#findCause([...found.original, ...found.observed].some(({ copies }) => copies !== 1));
+    // A record that was rejected or aborted would be so on any partition.
+    const isPlaced = [...found.original, ...found.observed].some(({ copies }) => copies !== 1);
+    const cause = this.#findCause(isPlaced && this.#canComeFromPartitions(expected, outcome));
     this.played[found.index] = {
       ...played,
-      step: { ...played.step, outcome: count(played.step.outcome, found.original) },
-      outcome: count(played.outcome, found.observed),
+      step: { ...played.step, outcome: expected },
+      outcome,
       ...(cause
         ? { status: 'skipped', reason: labMessage(`lab.rerun.${cause}`) }
         : { status: isTiming ? 'timing' : 'differs' }),
@@ -154,9 +154,14 @@ export class Judge {
   }
 
   /** Returns why this run's records can have ended otherwise without the fault of a change, if they can. */
-  #findCause(dependsOnPartitions: boolean): 'cutList' | 'keyless' | undefined {
+  #findCause(isKeyless: boolean): 'cutList' | 'keyless' | undefined {
     if (this.hasLackedRecords) return 'cutList';
-    return dependsOnPartitions && this.#canHaveOtherPartitions ? 'keyless' : undefined;
+    return isKeyless ? 'keyless' : undefined;
+  }
+
+  #canComeFromPartitions(expected: Outcome, observed: Outcome): boolean {
+    const changes = { ...this.#plan.changes, addedCount: this.addedCount };
+    return this.hasKeylessRecords && canComeFromBatches(changes, expected, observed);
   }
 
   /** Returns the status of a step that failed or has another outcome. */
@@ -168,12 +173,14 @@ export class Judge {
   ): Pick<PlayedStep, 'status' | 'reason'> {
     const { experiment } = this.#plan;
     const isLoose = this.#isPaced || experiment.omissions.includes('autoSend');
-    if (this.hasOtherTiming || (!this.isChanged && isLoose)) return { status: 'timing', reason };
+    // How often a client retries depends on how long the next step lets it.
+    const isRaced = this.played.at(-1)?.step.busy !== undefined && hasSameMishaps(expected, observed);
+    if (this.hasOtherTiming || isRaced || (!this.isChanged && isLoose)) return { status: 'timing', reason };
     // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
     if (isSameOutcome(expected, observed) || (reason !== undefined && !this.isChanged))
       return { status: 'skipped', reason };
     const cause =
-      this.#findCause(hasSameFailures(expected, observed)) ??
+      this.#findCause(this.#canComeFromPartitions(expected, observed)) ??
       findUnrepeatedCause(experiment, number, this.isChanged);
     return cause
       ? { status: 'skipped', reason: labMessage(`lab.rerun.${cause}`) }

@@ -14,6 +14,8 @@ const GRACE_MS = { unchanged: 8_000, changed: 600 };
 const PATIENCE_MS = { extra: 30_000, max: 150_000, afterStall: 3_000 };
 /** How long a high watermark must stand still until replication counts as held. */
 const HELD_MS = 300;
+/** How much longer than the user the player waits for held replication. It exceeds the sandbox's `request.timeout.ms`. */
+const OVERTIME_MS = 6_000;
 
 /** What the waits depend on in a run that is being played. */
 export interface WaitingRun {
@@ -62,7 +64,7 @@ export class StepWaiter {
     let settledMs = 0;
     let quietMs = 0;
     for (let waitedMs = 0; run.isActive() && waitedMs < patienceMs; waitedMs += POLL_MS) {
-      const blocked = this.#listBlocked();
+      const blocked = this.#listBlocked((waitedMs > tookMs + OVERTIME_MS && step?.busy) || []);
       const busy = recorder.findBusy()?.map((label) => run.toLetter(label) ?? '');
       const isSettled =
         busy === undefined || (busy.length > 0 && busy.every((each) => blocked.includes(each)));
@@ -76,13 +78,12 @@ export class StepWaiter {
   }
 
   /**
-   * Returns the letters of the producers with changed `acks` while replication is held. The original went on without their ACKs, and
-   * waiting for them would add timeouts and retries that its steps left no time for. Call it once in each poll.
+   * While replication is held, returns the letters of the producers with changed `acks`, and the `overdue` ones. The original went on without
+   * their ACKs, and waiting for them would add timeouts and retries that its steps left no time for. Call it once in each poll.
    */
-  #listBlocked(): readonly string[] {
-    const letters = this.#run.plan.changes.settings.flatMap(({ process, key }) =>
-      key === 'acks' ? process : [],
-    );
+  #listBlocked(overdue: readonly string[]): readonly string[] {
+    const { settings } = this.#run.plan.changes;
+    const letters = [...overdue, ...settings.flatMap(({ process, key }) => (key === 'acks' ? process : []))];
     if (letters.length === 0) return [];
     const unreplicated = describeUnreplicated(this.#lab);
     this.#heldMs = unreplicated !== '' && unreplicated === this.#unreplicated ? this.#heldMs + POLL_MS : 0;

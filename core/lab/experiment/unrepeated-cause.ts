@@ -2,6 +2,7 @@
 import type { Experiment, ExperimentStep, Omission, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { RerunChanges } from '#core/lab-api/experiment/experiment-contract.ts';
+import { isSameOutcome, isUsual } from '#core/lab-api/experiment/outcome.ts';
 
 /** The omissions that can have affected the experiment's own clients. */
 const CAUSES = ['external', 'doctor', 'earlierData'] as const satisfies readonly Omission[];
@@ -16,26 +17,39 @@ export function findUnrepeatedCause(
   return cause && (!isChanged || hasOtherInput(steps.slice(0, number))) ? cause : undefined;
 }
 
-/** Returns true if every change is one of the batches, whose sizes decide when records without a key go to the next partition. */
-export function changesOnlyBatches({
-  settings,
-  transactionVersion,
-  unticked,
-  addedCount,
-}: RerunChanges): boolean {
+/**
+ * Returns true if the partitions of records without a key can explain a difference. The sizes of the batches decide when they go to the
+ * next. Beside another change, only a number is put down to that.
+ */
+export function canComeFromBatches(
+  { settings, transactionVersion, unticked, addedCount }: RerunChanges,
+  a: Outcome,
+  b: Outcome,
+): boolean {
+  const batching = settings.filter(({ key }) => /^(batch\.size|linger\.ms|compression\.)/.test(key));
+  const hasOthers =
+    batching.length < settings.length || transactionVersion !== null || unticked.length + addedCount > 0;
+  // Partitions do not explain that a client fails in one run alone.
+  const listFailed = ({ errors, fenced }: Outcome) =>
+    toSetText([...errors.map(({ process }) => process), ...fenced]);
+  return batching.length > 0 && (hasOthers ? hasSameMishaps(a, b) : listFailed(a) === listFailed(b));
+}
+
+/** Returns true if both outcomes have losses, aborts or duplicates, and differ only in how many. */
+export function hasSameMishaps(a: Outcome, b: Outcome): boolean {
+  const listMishaps = ({ records }: Outcome) =>
+    toSetText(
+      records.flatMap((row) => (row.count > 0 && !isUsual(row) ? `${row.process} ${row.status}` : [])),
+    );
   return (
-    settings.length > 0 &&
-    settings.every(({ key }) => /^(batch\.size|linger\.ms|compression\.)/.test(key)) &&
-    transactionVersion === null &&
-    unticked.length + addedCount === 0
+    listMishaps(a) !== '' &&
+    listMishaps(a) === listMishaps(b) &&
+    isSameOutcome({ ...a, records: [] }, { ...b, records: [] })
   );
 }
 
-/** Returns false if only one of two outcomes has a client fail, which the partitions of its records do not explain. */
-export function hasSameFailures(a: Outcome, b: Outcome): boolean {
-  const listFailed = ({ errors, fenced }: Outcome) =>
-    [...new Set([...errors.map(({ process }) => process), ...fenced])].sort().join();
-  return listFailed(a) === listFailed(b);
+function toSetText(items: readonly string[]): string {
+  return [...new Set(items)].sort().join();
 }
 
 /** Returns true if one instance of a processor wrote more records than the experiment had put in its input. */

@@ -235,13 +235,19 @@ test('reports what a kill does to an auto-send without its transactional ID', as
   expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
 });
 
-/** Sends with acks=1 while replication is held, and kills the leader before it is released. */
+const KEYLESS = Array.from({ length: 400 }, (_, index) => ({
+  key: null,
+  value: `${NOTE}${index}${NOTE}`,
+  headers: [],
+}));
+
+/** Sends while replication is held, and kills the leader before it is released. */
 async function loseLeader(
   call: 'startAuto' | 'send',
   orders: readonly ListRecord[],
-  recordsPerTransaction = 1,
+  { recordsPerTransaction = 1, acks = '1' } = {},
 ): Promise<StepLab> {
-  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce, acks: '1' };
+  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce, acks };
   const lab = await startShop({ transactionalId: null, recordsPerTransaction, config }, 3);
   await giveOrders(lab, orders);
   for (const name of ['send', 'send'] as const) await lab.press(`producers.${name}`, A);
@@ -282,12 +288,7 @@ test.each(['startAuto', 'send'] as const)(
 test.each(['startAuto', 'send'] as const)(
   'does not blame other batches for the partitions of keyless records (%s)',
   async (call) => {
-    const orders = Array.from({ length: 400 }, (_, index) => ({
-      key: null,
-      value: `${NOTE}${index}${NOTE}`,
-      headers: [],
-    }));
-    const lab = await loseLeader(call, orders, 35);
+    const lab = await loseLeader(call, KEYLESS, { recordsPerTransaction: 35 });
     const view = await (
       await startRerun(lab.sim, { settings: [{ ...A, key: 'batch.size', value: '2048' }] })
     ).play();
@@ -295,6 +296,23 @@ test.each(['startAuto', 'send'] as const)(
     expect(describeRerun(view, 'en').body).toContain('without a key');
   },
 );
+
+test('does not blame a number of keyless records on a second change', async () => {
+  const lab = await loseLeader('startAuto', KEYLESS, { recordsPerTransaction: 35 });
+  const settings = [
+    { ...A, key: 'batch.size', value: '2048' },
+    { ...A, key: 'buffer.memory', value: '67108864' },
+  ];
+  const view = await (await startRerun(lab.sim, { settings })).play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('incomplete');
+});
+
+test('reports the loss with acks=1 of an auto-send that had waited for replication', async () => {
+  const lab = await loseLeader('startAuto', ORDERS, { acks: 'all' });
+  const view = await (await startRerun(lab.sim, { settings: [{ ...A, key: 'acks', value: '1' }] })).play();
+  expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+  expect(describeRerun(view, 'en').body).toMatch(/this time.*lost/i);
+});
 
 test('does not compare how many records a lost ACK duplicates, which depends on the moments of the sends', async () => {
   const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce };

@@ -8,6 +8,7 @@ import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experime
 import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';
 import { sandboxContract } from '#core/lab-api/sandbox-contract.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
 import { formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
 import {
   A,
@@ -283,4 +284,20 @@ test.each([4, 5])('sends keyless records to the same partitions again (seed %i)'
   const { sim, play } = await startRerun(lab.sim);
   expect((await play()).end?.verdict).toBe('same');
   expect(await readLogs(sim.lab)).toEqual(await readLogs(lab.sim.lab));
+});
+
+test('does not blame a change for the number of duplicates if the user did not wait for the retries', async () => {
+  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce };
+  const lab = await startShop({ transactionalId: null, recordsPerTransaction: 3, config });
+  await giveOrders(
+    lab,
+    ORDERS.map((order) => ({ ...order, partition: 0 })),
+  );
+  await lab.press('faults.add', { match: { api: 'Produce' }, action: { kind: 'loseResponse' } });
+  for (const name of ['send', 'rewindList'] as const) await lab.press(`producers.${name}`, A);
+  await lab.think(9_000);
+  const play = async (key: string, value: string) =>
+    (await startRerun(lab.sim, { settings: [{ ...A, key, value }] })).play();
+  expect((await play('batch.size', '1')).end?.verdict).toBe('timing');
+  expect((await play('enable.idempotence', 'true')).end?.verdict).toBe('differs');
 });
