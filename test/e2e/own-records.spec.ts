@@ -114,9 +114,10 @@ test('an edit with a mistake is still in the editor after it was closed', { tag:
   const { ui, a, editor, text } = await openListEditor(page, lab.url);
   const { nextRecord } = a;
   const reminder = ui.client('A').getByText('Your last edit has a mistake');
-  // A look at the other mode gives up nothing.
+  // Editing the other mode gives up nothing.
   await text.fill('{"orderId":1}\n{"orderId":');
   await editor.getByRole('radio', { name: 'Pattern' }).click();
+  await editor.getByLabel('Key', { exact: true }).fill('ORD-{n}');
   await page.keyboard.press('Escape');
   await expect(reminder).toBeVisible();
   await nextRecord.click();
@@ -231,4 +232,33 @@ test('typing turns an auto-send off, and is stored without leaving the field', {
   await a.press('Restart');
   await a.expectState('running');
   await expect(stopAll).toBeHidden();
+});
+
+test('a replaced pattern comes back, and a corrected count leaves no reminder', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const { ui, a, editor, text } = await openListEditor(page, lab.url);
+  const choose = (name: string) => editor.getByRole('radio', { name }).click();
+  const count = editor.getByLabel('Records per Send');
+  await choose('Pattern');
+  await editor.getByLabel('Value').fill(ORDERS[0] ?? '');
+  await count.fill('0');
+  for (const name of ['List', 'Pattern']) await choose(name);
+  await expect(editor.getByRole('alert')).toBeVisible();
+  await count.fill('2');
+  await page.keyboard.press('Escape');
+  await expect(a.nextRecord).toContainText('1 more');
+  await a.nextRecord.click();
+  await expect(editor.getByLabel('Value')).toHaveValue(ORDERS[0] ?? '');
+
+  await choose('List');
+  await text.fill(ORDERS.join('\n'));
+  await expect(editor.getByRole('status')).toHaveText('20 records');
+  await page.keyboard.press('Escape');
+  await expect(ui.client('A').getByText('Your last edit has a mistake')).toBeHidden();
+  await a.nextRecord.click();
+  await choose('Pattern');
+  await editor.getByRole('button', { name: 'Replace the list' }).click();
+  await expect(editor.getByLabel('Value')).toHaveValue(ORDERS[0] ?? '');
 });

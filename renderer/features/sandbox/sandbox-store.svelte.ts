@@ -52,6 +52,8 @@ export class SandboxStore {
     string,
     { readonly draft: RecordsDraft | undefined; readonly base: string }
   >();
+  /** Each producer's last pattern, which the lab no longer has once a list has replaced it. */
+  readonly #patterns = new Map<string, RecordsEditor['pattern']>();
   /** The external clients that a live headline has named, each with the kinds of its moments. */
   readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
   /** Resolves when the editor that was closed last has stored its edits. */
@@ -230,6 +232,8 @@ export class SandboxStore {
     if (process === null) return;
     this.pinClient(process);
     this.recordsEditor = new RecordsEditor(this.#labWindow, process);
+    const pattern = process.settings.list && this.#patterns.get(processId);
+    if (pattern) this.recordsEditor.pattern = pattern;
     const draft = this.findDraft(processId);
     if (draft) this.recordsEditor.resume(draft);
     if (mode) this.recordsEditor.mode = mode;
@@ -254,7 +258,8 @@ export class SandboxStore {
   closeRecords(editor = this.recordsEditor): void {
     if (editor === null || editor !== this.recordsEditor) return;
     this.recordsEditor = null;
-    const { processId } = editor;
+    const { processId, pattern } = editor;
+    this.#patterns.set(processId, pattern);
     this.#closing = this.#labWindow
       .attempt(() => editor.save())
       .then(() =>

@@ -62,7 +62,7 @@ export class RecordsEditor {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The number of calls of `save` that have not ended. */
   #saveCount = 0;
-  /** The modes whose fields have a mistake. It outlasts a look at the other mode. */
+  /** The modes whose fields have a mistake. It outlasts a switch to the other mode. */
   readonly #rejected = new SvelteSet<RecordsMode>();
   /** The position in `records`, which outlasts a switch to the pattern. */
   #position = 0;
@@ -221,28 +221,21 @@ export class RecordsEditor {
     const parts = [...this.#unsaved];
     if (parts.length === 0) return;
     const { session, labStore } = this.#labWindow;
-    const mode = parts.includes('records') ? this.mode : undefined;
-    const isUnedited = this.#isUnedited();
     this.#unsaved.clear();
     this.isSaving = true;
     this.#position = labStore.findProcess(this.processId)?.list?.position ?? this.#position;
+    const count = parts.includes('count') ? parseInteger(this.count, 1, RECORD_COUNT_MAX) : undefined;
+    const set = (records?: OwnRecords) =>
+      session.call('producers.setRecords', { process: this.processId, records, count: count ?? undefined });
     try {
-      const count = parts.includes('count') ? parseInteger(this.count, 1, RECORD_COUNT_MAX) : undefined;
+      if (parts.includes('records')) await this.#storeRecords(set);
+      else if (count !== null) await set();
+      await labStore.reloadClients();
       if (count === null)
         throw new MessageError(recordMessage('records.field.count', { max: RECORD_COUNT_MAX }));
-      const set = (records?: OwnRecords) =>
-        session.call('producers.setRecords', { process: this.processId, records, count });
-      if (mode === undefined) await set();
-      else if (mode === 'pattern') await set(this.#readPattern());
-      else if (isUnedited) await set();
-      else await this.#storeList(set);
       this.problem = undefined;
-      if (mode && isUnedited) this.#rejected.delete(mode);
-      else if (mode) this.#rejected.clear();
-      await labStore.reloadClients();
     } catch (error) {
       for (const part of parts) this.#unsaved.add(part);
-      if (mode) this.#rejected.add(mode);
       this.problem = describeError(error);
       throw labError('WINDOW', this.problem);
     } finally {
@@ -250,11 +243,21 @@ export class RecordsEditor {
     }
   }
 
-  /** Returns true if the fields of the mode are no edit of the records: an empty list, or the pattern that the producer has. */
-  #isUnedited(): boolean {
-    if (this.mode === 'list') return this.text.trim() === '';
-    const { list, template } = this.#labWindow.labStore.findProcess(this.processId)?.settings ?? {};
-    return !list && JSON.stringify(this.pattern) === JSON.stringify(toPatternForm(template));
+  async #storeRecords(set: (records?: OwnRecords) => Promise<unknown>): Promise<void> {
+    const { mode } = this;
+    try {
+      if (mode === 'pattern') await set(this.#readPattern());
+      else if (this.text.trim() === '') await set();
+      else {
+        await this.#storeList(set);
+        // The pattern is out of use, and could be corrected only by replacing the list.
+        this.#rejected.delete('pattern');
+      }
+      this.#rejected.delete(mode);
+    } catch (error) {
+      this.#rejected.add(mode);
+      throw error;
+    }
   }
 
   #readPattern(): OwnRecords {
