@@ -2,7 +2,7 @@
 import { joinFirst } from '#core/base/join-first.ts';
 import type { ScenarioLanguage } from '../views/scenario-text.ts';
 import { contrastOutcomes } from './describe-outcomes.ts';
-import { describeStep, hasOtherSteps } from './describe-steps.ts';
+import { describeStep, hasOtherSteps, isKeyless } from './describe-steps.ts';
 import { listActors } from './experiment-clients.ts';
 import type { PlayedStep, RerunChanges, RerunView } from './experiment-contract.ts';
 import { formatText, type TextParams } from './experiment-text.ts';
@@ -63,10 +63,10 @@ export function describeRerun(
   };
 }
 
-/** Returns the first step that could not be repeated. With the kind `keyless`, it ran but cannot be compared. */
+/** Returns the first step that could not be repeated or compared. */
 function findFailure({ played }: Result) {
   const failed = played.find(({ status, reason }) => status === 'skipped' || reason !== undefined);
-  return { failed, kind: failed?.reason?.key === 'lab.rerun.keyless' ? 'keyless' : 'incomplete' } as const;
+  return { failed, kind: isKeyless(failed?.reason) ? 'keyless' : 'incomplete' } as const;
 }
 
 /** Returns the scope of the verdict `same`. Neither a step that only one run has nor what consumers read is compared. */

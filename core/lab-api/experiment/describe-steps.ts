@@ -108,10 +108,15 @@ export function describePlayed(
   if (status === 'same') return '';
   const sentences = [
     status === 'differs' || status === 'timing' ? contrastOutcomes(step.outcome, outcome, language).text : '',
-    status === 'differs' ? '' : formatText(language, `played.${status}`),
+    status === 'differs' || isKeyless(reason) ? '' : formatText(language, `played.${status}`),
     reason ? translate(reason) : '',
   ];
   return sentences.filter(Boolean).join(' ');
+}
+
+/** Returns true for the reason of a step that ran, but cannot be compared. */
+export function isKeyless(reason: Message | undefined): boolean {
+  return reason?.key === 'lab.rerun.keyless';
 }
 
 /** Returns a sentence about something that running an experiment again does not repeat. */

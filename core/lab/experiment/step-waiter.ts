@@ -14,7 +14,7 @@ const GRACE_MS = { unchanged: 8_000, changed: 600 };
 const PATIENCE_MS = { extra: 30_000, max: 150_000, afterStall: 3_000 };
 /** How long a high watermark must stand still until replication counts as held. */
 const HELD_MS = 300;
-/** How much longer than the user the player waits for held replication. It exceeds the sandbox's `request.timeout.ms`. */
+/** How much longer than the user the player waits for held replication. It exceeds the sandbox's default `request.timeout.ms`. */
 const OVERTIME_MS = 6_000;
 
 /** What the waits depend on in a run that is being played. */
