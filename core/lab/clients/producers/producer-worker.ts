@@ -49,6 +49,8 @@ export interface ProducerWorkerContext extends ClientPlatform {
 type StartCommand = Extract<ProducerCommand, { kind: 'start' }>;
 
 const CLOSE_TIMEOUT_MS = 5_000;
+/** The least time that the delivery of a stepped message takes. It exceeds the default `linger.ms`, so that batches do not depend on the machine's speed. */
+const DELIVERY_MS = 10;
 /** Auto mode stops sending while this many records are unacknowledged, which bounds memory while the broker is down. */
 const PENDING_RECORDS_MAX = 10_000;
 
@@ -116,6 +118,7 @@ export class ProducerWorker {
   #setClock({ action }: ClockCommand): void {
     if (action !== 'skipRequestTimeout') this.#producerClock.setSuspended(action === 'suspend');
     else this.#producerClock.advance(this.#producer?.config['request.timeout.ms'] ?? 0);
+    if (action === 'resume') this.#producerClock.advance(DELIVERY_MS);
   }
 
   async #handleCommand(command: ProducerCommand): Promise<void> {

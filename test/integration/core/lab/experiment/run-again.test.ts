@@ -301,3 +301,14 @@ test('does not blame a change for the number of duplicates if the user did not w
   expect((await play('batch.size', '1')).end?.verdict).toBe('timing');
   expect((await play('enable.idempotence', 'true')).end?.verdict).toBe('differs');
 });
+
+test('ends the linger of a stepped batch at the next delivery, however fast the broker is', async () => {
+  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce };
+  const lab = await StepLab.start({ transactionalId: null, config });
+  for (const _ of [1, 2]) await lab.send();
+  await lab.act('deliver');
+  await lab.send();
+  await lab.deliverAll();
+  const counts = readSteps(lab).flatMap(({ outcome }) => outcome.records.map(({ count }) => count));
+  expect(counts).toEqual([1, 1, 1]);
+});
