@@ -114,7 +114,7 @@ test('an edit with a mistake is still in the editor after it was closed', { tag:
   const { ui, a, editor, text } = await openListEditor(page, lab.url);
   const { nextRecord } = a;
   const reminder = ui.client('A').getByText('Your last edit has a mistake');
-  // Editing the other mode gives up nothing.
+  // Editing the pattern must not discard the list.
   await text.fill('{"orderId":1}\n{"orderId":');
   await editor.getByRole('radio', { name: 'Pattern' }).click();
   await editor.getByLabel('Key', { exact: true }).fill('ORD-{n}');

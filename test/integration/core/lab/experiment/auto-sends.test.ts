@@ -16,9 +16,10 @@ import {
   readSteps,
   startShop,
 } from '../../../../support/lab/shop-lab.ts';
+import type { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
 
-test('runs an auto-send again without comparing its count, and counts the records after it', async () => {
+test('runs an auto-send again, and compares the records after it step by step', async () => {
   const lab = await startShop();
   await lab.press('producers.startAuto', A);
   await lab.think(5_000);
@@ -245,7 +246,7 @@ const KEYLESS = Array.from({ length: 400 }, (_, index) => ({
 async function loseLeader(
   call: 'startAuto' | 'send',
   orders: readonly ListRecord[],
-  { recordsPerTransaction = 1, acks = '1' } = {},
+  { recordsPerTransaction = 1, acks = '1', releaseAfterMs = 2_000 } = {},
 ): Promise<StepLab> {
   const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce, acks };
   const lab = await startShop({ transactionalId: null, recordsPerTransaction, config }, 3);
@@ -261,27 +262,43 @@ async function loseLeader(
   await lab.think(2_000);
   const { leader = 0 } = lab.sim.lab.cluster.metadata.partitions('shop.orders')[0] ?? {};
   await lab.press('broker.crash', { nodeId: leader });
-  await lab.think(2_000);
+  await lab.think(releaseAfterMs);
   await lab.press('faults.remove', { id: lab.sim.lab.faults.rules[0]?.id ?? 0 });
   await lab.think(9_000);
   return lab;
 }
 
+const IN_ONE_PARTITION = ORDERS.map((order) => ({ ...order, partition: 0 }));
+const ACKS_ALL = [{ ...A, key: 'acks', value: 'all' }];
+const readRows = ({ lab }: SimLab) => lab.recorder.read().steps.flatMap(({ outcome }) => outcome.records);
+
 test.each(['startAuto', 'send'] as const)(
-  'shows that acks=all loses nothing, without waiting for held replication (%s)',
+  'does not wait for held replication after a change to acks=all (%s)',
   async (call) => {
-    const lab = await loseLeader(
-      call,
-      ORDERS.map((order) => ({ ...order, partition: 0 })),
-    );
-    const { sim, play } = await startRerun(lab.sim, { settings: [{ ...A, key: 'acks', value: 'all' }] });
+    const lab = await loseLeader(call, IN_ONE_PARTITION, { releaseAfterMs: 0 });
+    const { sim, play } = await startRerun(lab.sim, { settings: ACKS_ALL });
+    const view = await play();
+    expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+    expect(describeRerun(view, 'en').body).toMatch(/Originally.*lost/);
+    const listKeys = async (each: SimLab) => (await readLogs(each.lab)).join().match(/ORD-1003/g);
+    expect(await listKeys(lab.sim)).toBeNull();
+    expect(await listKeys(sim), formatPlayed(view)).toHaveLength(1);
+    expect(readRows(sim).filter(({ copies }) => copies > 1)).toEqual([]);
+  },
+);
+
+test.each(['startAuto', 'send'] as const)(
+  'does not count a record as lost that acks=all has yet to acknowledge (%s)',
+  async (call) => {
+    const lab = await loseLeader(call, IN_ONE_PARTITION);
+    const { sim, play } = await startRerun(lab.sim, { settings: ACKS_ALL });
     const view = await play();
     expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
     expect(describeRerun(view, 'en').body).toMatch(/Originally.*lost/);
     expect(String(await readLogs(lab.sim.lab))).not.toContain('ORD-1003');
     expect(String(await readLogs(sim.lab))).toContain('ORD-1003');
-    const rows = sim.lab.recorder.read().steps.flatMap(({ outcome }) => outcome.records);
-    expect(rows.filter(({ status, copies }) => status === 'lost' || copies > 2)).toEqual([]);
+    // Replication stays held after the kill, so a request can time out once.
+    expect(readRows(sim).filter(({ status, copies }) => status === 'lost' || copies > 2)).toEqual([]);
   },
 );
 
@@ -297,7 +314,7 @@ test.each(['startAuto', 'send'] as const)(
   },
 );
 
-test('does not blame a number of keyless records on a second change', async () => {
+test('does not blame a second change for the number of lost keyless records', async () => {
   const lab = await loseLeader('startAuto', KEYLESS, { recordsPerTransaction: 35 });
   const settings = [
     { ...A, key: 'batch.size', value: '2048' },
