@@ -114,7 +114,7 @@ export function describePlayed(
   return sentences.filter(Boolean).join(' ');
 }
 
-/** Returns true for the reason of a step that ran, but cannot be compared. */
+/** Returns true if a step ran but cannot be compared, because its keyless records may have gone to other partitions. */
 export function isKeyless(reason: Message | undefined): boolean {
   return reason?.key === 'lab.rerun.keyless';
 }

@@ -17,7 +17,7 @@ const list = <Item extends v.GenericSchema>(item: Item, max = STEP_ITEMS_MAX) =>
 
 /**
  * The statuses of a record that reached the leader's log. `stored` is outside a transaction. `lost`: a failover removed it after its ACK.
- * A record that no broker stored or acknowledged has no status, and its step has the error instead.
+ * A record that was never stored, or was removed before its ACK, has no status. If its send fails, the step has the error.
  */
 export const RECORD_STATUSES = ['stored', 'open', 'committed', 'aborted', 'lost'] as const;
 

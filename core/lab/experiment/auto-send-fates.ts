@@ -1,7 +1,7 @@
 import type { ExperimentStep, RecordChange } from '#core/lab-api/experiment/experiment.ts';
 import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import { addOutcomes, isUsual, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
-import type { RerunPlan } from './rerun.ts';
+import { listChangedClients, type RerunPlan } from './rerun.ts';
 
 /** The rows of each played step. */
 type Run = (readonly RecordChange[])[];
@@ -25,13 +25,15 @@ export interface FateDifference {
  */
 export class AutoSendFates {
   readonly #steps: readonly ExperimentStep[];
-  readonly #changes: RerunPlan['changes']['settings'];
+  /** The letters of the producers whose `acks` was changed. */
+  readonly #changedAcks: readonly string[];
   readonly #producers: ReadonlySet<string>;
   readonly #original: Run;
   readonly #observed: Run;
 
-  constructor({ experiment, steps, changes }: RerunPlan) {
-    this.#changes = changes.settings;
+  constructor(plan: RerunPlan) {
+    const { experiment, steps } = plan;
+    this.#changedAcks = listChangedClients(plan, 'acks');
     const producers = listClients(experiment.steps).filter(({ settings }) => !settings.consumer);
     this.#producers = new Set(producers.map(({ process }) => process));
     this.#steps = steps.map(({ step }) => step);
@@ -67,8 +69,8 @@ export class AutoSendFates {
     const certain = differences.filter(({ isCertain }) => isCertain);
     // A loss, an abort or a duplicate explains the other numbers, which can differ earlier because a send is slower.
     const causes = certain.filter(({ original, observed }) => ![...original, ...observed].every(isUsual));
-    const telling = [causes, certain].find(({ length }) => length > 0) ?? differences;
-    const index = Math.min(...telling.map((each) => each.index));
+    const preferred = [causes, certain].find(({ length }) => length > 0) ?? differences;
+    const index = Math.min(...preferred.map((each) => each.index));
     const first = differences.filter((each) => each.index === index);
     return {
       index,
@@ -99,8 +101,7 @@ export class AutoSendFates {
   /** Returns false if the moments of the sends can explain that one run lacks a row's fate from a step on. */
   #isCertain(row: RecordChange, index: number, isMissing: boolean): boolean {
     if (repeatsAutoSend(this.#steps.slice(0, index + 1), row.process)) return true;
-    const hasOtherAcks = this.#changes.some(({ process, key }) => process === row.process && key === 'acks');
-    if (row.status === 'lost' && hasOtherAcks) return true;
+    if (row.status === 'lost' && this.#changedAcks.includes(row.process)) return true;
     // Both runs send in the same steps, which is enough to meet a fault, and to store a record.
     if (!isMissing) return this.#steps[index]?.call === 'faults.add';
     return isUsual(row) && !this.#observed.flat().some(({ process }) => process === row.process);

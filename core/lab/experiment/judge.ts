@@ -5,8 +5,8 @@ import { addOutcomes, hasReached, isSameOutcome, NO_OUTCOME } from '#core/lab-ap
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { AutoSendFates } from './auto-send-fates.ts';
 import type { Deviation } from './auto-sends.ts';
-import type { PlannedStep, RerunPlan } from './rerun.ts';
-import { canComeFromBatches, findUnrepeatedCause, hasSameMishaps } from './unrepeated-cause.ts';
+import { listChangedClients, type PlannedStep, type RerunPlan } from './rerun.ts';
+import { canComeFromBatches, differsOnlyInCounts, findUnrepeatedCause } from './unrepeated-cause.ts';
 
 /**
  * Compares the outcomes of a run that is being played with the original's, and decides whether a difference can come from timing or from
@@ -117,8 +117,7 @@ export class Judge {
   /** Notes how the auto-sends ended the last step, which affects the later ones. */
   noteDeviations(deviations: readonly Deviation[]): void {
     // Other steps, or another transactional ID, make a producer continue elsewhere by themselves.
-    const isExpected =
-      !this.#hasSameSteps || this.#plan.changes.settings.some(({ key }) => key === 'transactional.id');
+    const isExpected = !this.#hasSameSteps || listChangedClients(this.#plan, 'transactional.id').length > 0;
     this.hasLackedRecords ||= deviations.includes('cut');
     this.hasOtherTiming ||= deviations.includes('late') || (deviations.includes('misplaced') && !isExpected);
   }
@@ -140,9 +139,9 @@ export class Judge {
       count(played.outcome, found.observed),
     ];
     const isTiming = this.hasOtherTiming || !this.isChanged || !found.isCertain;
-    // A record that was rejected or aborted would be so on any partition.
-    const isPlaced = [...found.original, ...found.observed].some(({ copies }) => copies !== 1);
-    const cause = this.#findCause(isPlaced && this.#canComeFromPartitions(expected, outcome));
+    // Only losses and duplicates depend on the partition.
+    const dependsOnPartition = [...found.original, ...found.observed].some(({ copies }) => copies !== 1);
+    const cause = this.#findCause(dependsOnPartition && this.#canComeFromPartitions(expected, outcome));
     this.played[found.index] = {
       ...played,
       step: { ...played.step, outcome: expected },
@@ -153,7 +152,7 @@ export class Judge {
     };
   }
 
-  /** Returns why this run's records can have ended otherwise without the fault of a change, if they can. */
+  /** Returns the reason why a difference in the records cannot be attributed to a change, if there is one. */
   #findCause(isKeyless: boolean): 'cutList' | 'keyless' | undefined {
     if (this.hasLackedRecords) return 'cutList';
     return isKeyless ? 'keyless' : undefined;
@@ -173,8 +172,8 @@ export class Judge {
   ): Pick<PlayedStep, 'status' | 'reason'> {
     const { experiment } = this.#plan;
     const isLoose = this.#isPaced || experiment.omissions.includes('autoSend');
-    // How often a client retries depends on how long the next step lets it.
-    const isRaced = this.played.at(-1)?.step.busy !== undefined && hasSameMishaps(expected, observed);
+    // The number of retries depends on when the next step begins.
+    const isRaced = this.played.at(-1)?.step.busy !== undefined && differsOnlyInCounts(expected, observed);
     if (this.hasOtherTiming || isRaced || (!this.isChanged && isLoose)) return { status: 'timing', reason };
     // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
     if (isSameOutcome(expected, observed) || (reason !== undefined && !this.isChanged))

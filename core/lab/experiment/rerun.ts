@@ -25,6 +25,11 @@ export interface RerunPlan {
   readonly firstStop: number;
 }
 
+/** Returns the letters of the clients for which a plan changes a setting. */
+export function listChangedClients({ changes }: RerunPlan, setting: string): readonly string[] {
+  return changes.settings.flatMap(({ process, key }) => (key === setting ? process : []));
+}
+
 /** The progress and the controls of an experiment that is being played. */
 export interface Rerun {
   readonly plan: RerunPlan;

@@ -1,7 +1,7 @@
 import { sleep } from '#core/base/clock.ts';
 import type { Lab } from '../lab.ts';
 import { describeUnreplicated } from './lab-condition.ts';
-import type { RerunPlan } from './rerun.ts';
+import { listChangedClients, type RerunPlan } from './rerun.ts';
 
 /** How often the player looks at the lab. */
 export const POLL_MS = 10;
@@ -14,7 +14,7 @@ const GRACE_MS = { unchanged: 8_000, changed: 600 };
 const PATIENCE_MS = { extra: 30_000, max: 150_000, afterStall: 3_000 };
 /** How long a high watermark must stand still until replication counts as held. */
 const HELD_MS = 300;
-/** How much longer than the user the player waits for held replication. It exceeds the sandbox's default `request.timeout.ms`. */
+/** How long the player waits for held replication beyond the step's original duration. This exceeds the sandbox's default `request.timeout.ms`. */
 const OVERTIME_MS = 6_000;
 
 /** What the waits depend on in a run that is being played. */
@@ -82,8 +82,7 @@ export class StepWaiter {
    * their ACKs, and waiting for them would add timeouts and retries that its steps left no time for. Call it once in each poll.
    */
   #listBlocked(overdue: readonly string[]): readonly string[] {
-    const { settings } = this.#run.plan.changes;
-    const letters = [...overdue, ...settings.flatMap(({ process, key }) => (key === 'acks' ? process : []))];
+    const letters = [...overdue, ...listChangedClients(this.#run.plan, 'acks')];
     if (letters.length === 0) return [];
     const unreplicated = describeUnreplicated(this.#lab);
     this.#heldMs = unreplicated !== '' && unreplicated === this.#unreplicated ? this.#heldMs + POLL_MS : 0;

@@ -18,8 +18,8 @@ export function findUnrepeatedCause(
 }
 
 /**
- * Returns true if the partitions of records without a key can explain a difference. The sizes of the batches decide when they go to the
- * next. Beside another change, only a number is put down to that.
+ * Returns true if a change of batching can explain a difference, because the sticky partitioner then switches partitions at other
+ * records. If the run has other changes too, batching explains only different counts of lost, aborted or duplicated records.
  */
 export function canComeFromBatches(
   { settings, transactionVersion, unticked, addedCount }: RerunChanges,
@@ -29,21 +29,21 @@ export function canComeFromBatches(
   const batching = settings.filter(({ key }) => /^(batch\.size|linger\.ms|compression\.)/.test(key));
   const hasOthers =
     batching.length < settings.length || transactionVersion !== null || unticked.length + addedCount > 0;
-  // Partitions do not explain that a client fails in one run alone.
+  // Other partitions do not explain a client that fails in only one of the runs.
   const listFailed = ({ errors, fenced }: Outcome) =>
     toSetText([...errors.map(({ process }) => process), ...fenced]);
-  return batching.length > 0 && (hasOthers ? hasSameMishaps(a, b) : listFailed(a) === listFailed(b));
+  return batching.length > 0 && (hasOthers ? differsOnlyInCounts(a, b) : listFailed(a) === listFailed(b));
 }
 
 /** Returns true if both outcomes have losses, aborts or duplicates, and differ only in how many. */
-export function hasSameMishaps(a: Outcome, b: Outcome): boolean {
-  const listMishaps = ({ records }: Outcome) =>
+export function differsOnlyInCounts(a: Outcome, b: Outcome): boolean {
+  const listAnomalies = ({ records }: Outcome) =>
     toSetText(
       records.flatMap((row) => (row.count > 0 && !isUsual(row) ? `${row.process} ${row.status}` : [])),
     );
   return (
-    listMishaps(a) !== '' &&
-    listMishaps(a) === listMishaps(b) &&
+    listAnomalies(a) !== '' &&
+    listAnomalies(a) === listAnomalies(b) &&
     isSameOutcome({ ...a, records: [] }, { ...b, records: [] })
   );
 }
