@@ -73,12 +73,14 @@ class LaunchedWorker implements LaunchedProcess {
 
   async pause(): Promise<string | null> {
     this.#deferred ??= [];
+    this.#report({ kind: 'paused' });
     return null;
   }
 
   async resume(): Promise<void> {
     const deferred = this.#deferred ?? [];
     this.#deferred = undefined;
+    this.#report({ kind: 'resumed' });
     for (const message of deferred) this.send(message);
   }
 
