@@ -42,7 +42,7 @@ export type PlayedStep = {
   readonly outcome: Outcome;
   /**
    * - `same`, `differs`: how the outcomes compare.
-   * - `timing`: they differ after a timeout that only one of the runs had, so the difference is not put down to a change.
+   * - `timing`: they differ after a race, or a timeout that only one of the runs had, so the difference is not put down to a change.
    * - `skipped`: it did not apply, for `reason`.
    * - `unneeded`: its message does not exist in this run, as under the other protocol, or a consumer has nothing to commit, and the original had no outcome.
    */
@@ -66,7 +66,7 @@ export type RerunChanges = {
 /**
  * - `same`: every step had the original's outcome.
  * - `differs`: one had another.
- * - `timing`: the first difference follows a timeout that only one of the runs had.
+ * - `timing`: the first difference follows a race, or a timeout that only one of the runs had.
  * - `incomplete`: a step could not be performed or did not come to an end, and no earlier difference explains that.
  */
 export type RerunVerdict = 'same' | 'differs' | 'timing' | 'incomplete';

@@ -53,6 +53,11 @@ export function isSameOutcome(a: Outcome, b: Outcome): boolean {
   return listFacts(a).join('\n') === listFacts(b).join('\n');
 }
 
+/** Returns true if two outcomes have the same errors and the same fenced clients. */
+export function hasSameErrors(a: Outcome, b: Outcome): boolean {
+  return isSameOutcome({ ...a, records: [] }, { ...b, records: [] });
+}
+
 /** Returns true if an outcome has all that an expected one has, and any record of each auto-send that stored some. */
 export function hasReached(outcome: Outcome, expected: Outcome): boolean {
   const facts = listFacts(outcome);

@@ -5,8 +5,9 @@ import { addOutcomes, hasReached, isSameOutcome, NO_OUTCOME } from '#core/lab-ap
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { AutoSendFates } from './auto-send-fates.ts';
 import type { Deviation } from './auto-sends.ts';
+import { Races } from './races.ts';
 import { listChangedClients, type PlannedStep, type RerunPlan } from './rerun.ts';
-import { canComeFromBatches, differsOnlyInCounts, findUnrepeatedCause } from './unrepeated-cause.ts';
+import { canComeFromBatches, findUnrepeatedCause } from './unrepeated-cause.ts';
 
 /**
  * Compares the outcomes of a run that is being played with the original's, and decides whether a difference can come from timing or from
@@ -24,6 +25,7 @@ export class Judge {
   hasKeylessRecords = false;
   readonly #plan: RerunPlan;
   readonly #fates: AutoSendFates;
+  readonly #races: Races;
   /** The outcomes since the last comparison, in the original and now, and of the latest step alone. */
   #expected = NO_OUTCOME;
   #observed = NO_OUTCOME;
@@ -34,6 +36,7 @@ export class Judge {
   constructor(plan: RerunPlan) {
     this.#plan = plan;
     this.#fates = new AutoSendFates(plan);
+    this.#races = new Races(plan);
   }
 
   get isChanged(): boolean {
@@ -93,6 +96,7 @@ export class Judge {
    */
   endStep({ number, step }: PlannedStep, reason: Message | undefined, isUnneeded: boolean): void {
     this.#isPaced ||= step.busy !== undefined;
+    this.#races.follow(step);
     const [expected, outcome] = [this.#expected, this.#observed];
     const isSame = isSameOutcome(expected, outcome);
     const isDeferred = reason === undefined && step.busy !== undefined && !this.#isAtLastStep && !isSame;
@@ -172,8 +176,7 @@ export class Judge {
   ): Pick<PlayedStep, 'status' | 'reason'> {
     const { experiment } = this.#plan;
     const isLoose = this.#isPaced || experiment.omissions.includes('autoSend');
-    // The number of retries depends on when the next step begins.
-    const isRaced = this.played.at(-1)?.step.busy !== undefined && differsOnlyInCounts(expected, observed);
+    const isRaced = this.#races.canExplain(expected, observed);
     if (this.hasOtherTiming || isRaced || (!this.isChanged && isLoose)) return { status: 'timing', reason };
     // A change can make a command unavailable, as when an abortable error leaves nothing to commit.
     if (isSameOutcome(expected, observed) || (reason !== undefined && !this.isChanged))

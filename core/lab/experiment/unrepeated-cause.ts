@@ -2,7 +2,7 @@
 import type { Experiment, ExperimentStep, Omission, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { RerunChanges } from '#core/lab-api/experiment/experiment-contract.ts';
-import { isSameOutcome, isUsual } from '#core/lab-api/experiment/outcome.ts';
+import { hasSameErrors, isUsual } from '#core/lab-api/experiment/outcome.ts';
 
 /** The omissions that can have affected the experiment's own clients. */
 const CAUSES = ['external', 'doctor', 'earlierData'] as const satisfies readonly Omission[];
@@ -41,11 +41,7 @@ export function differsOnlyInCounts(a: Outcome, b: Outcome): boolean {
     toSetText(
       records.flatMap((row) => (row.count > 0 && !isUsual(row) ? `${row.process} ${row.status}` : [])),
     );
-  return (
-    listAnomalies(a) !== '' &&
-    listAnomalies(a) === listAnomalies(b) &&
-    isSameOutcome({ ...a, records: [] }, { ...b, records: [] })
-  );
+  return listAnomalies(a) !== '' && listAnomalies(a) === listAnomalies(b) && hasSameErrors(a, b);
 }
 
 function toSetText(items: readonly string[]): string {

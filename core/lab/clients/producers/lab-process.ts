@@ -244,23 +244,21 @@ export class LabProcess implements ProcessListener {
     });
     const { connection, clientId, takeOver } = this.#options;
     const settings = this.#workerSettings;
-    // The partition of a keyless record can decide its fate, so an experiment that is run again must choose the same.
-    const partitionSeed =
+    // A keyless record's partition and a retry's backoff can decide a fate, so an experiment that is run again must choose the same.
+    const randomSeed =
       this.workspace === 'sandbox' ? murmur2(Buffer.from(`${this.label}-${this.#launchCount++}`)) : null;
-    const ready = this.command({ kind: 'start', ...connection, clientId, settings, partitionSeed }).then(
-      () => {
-        // Until now, an older instance could still commit.
-        const record = takeOver(this);
-        this.#generatedCount = record.number;
-        this.#letter = record.letter;
-        if (this.settings.list) this.#sendList(this.listCheckpoint.committed, true);
-        if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
-        this.command({ kind: 'continueAfter', record }).catch(() => undefined);
-        if (this.#state === 'starting') this.#transitionTo('running');
-        this.#stateBeforePause = 'running';
-        this.#stopAutoAtEnd();
-      },
-    );
+    const ready = this.command({ kind: 'start', ...connection, clientId, settings, randomSeed }).then(() => {
+      // Until now, an older instance could still commit.
+      const record = takeOver(this);
+      this.#generatedCount = record.number;
+      this.#letter = record.letter;
+      if (this.settings.list) this.#sendList(this.listCheckpoint.committed, true);
+      if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
+      this.command({ kind: 'continueAfter', record }).catch(() => undefined);
+      if (this.#state === 'starting') this.#transitionTo('running');
+      this.#stateBeforePause = 'running';
+      this.#stopAutoAtEnd();
+    });
     // Callers need not await `ready`: a failure also appears in the process output.
     ready.catch(() => undefined);
     if (this.#isKillRequested) this.#launched.kill();

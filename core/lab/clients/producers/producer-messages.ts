@@ -63,8 +63,8 @@ export type ProducerCommand =
       readonly id: number;
       readonly clientId: string;
       readonly settings: ProducerSettings;
-      /** Decides the partitions of its records without a key. Null leaves them to chance. */
-      readonly partitionSeed: number | null;
+      /** Decides its backoffs, and the partitions of its records without a key. Null leaves them to chance. */
+      readonly randomSeed: number | null;
     })
   /** Follows `start`: sets the name of the last generated record, and starts auto mode. */
   | { readonly kind: 'continueAfter'; readonly id: number; readonly record: RecordName }

@@ -3,6 +3,7 @@ import { type Cancel, repeat } from '#core/base/clock.ts';
 import type { CpuMeter } from '#core/base/cpu-meter.ts';
 import { describeError } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import type { Random } from '#core/base/random.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import type { ClientObserver, ProducerStateNotice } from '#core/client/client-observer.ts';
@@ -273,7 +274,7 @@ export class ProducerWorker {
         ? new ResponseReporter(settings, (event) => report({ kind: 'response', event })).wrap(observer)
         : observer,
       clientVersion: settings.release ?? settings.profile,
-      partitionRandom: command.partitionSeed === null ? undefined : new SeededRandom(command.partitionSeed),
+      partitionRandom: this.#createRandom(),
     });
     for (const note of this.#producer.configNotes) report({ kind: 'configNote', note });
     this.#batchReporter.config = this.#producer.config;
@@ -438,7 +439,13 @@ export class ProducerWorker {
   }
 
   get #platform(): ClientPlatform {
-    return { ...this.#context, security: this.#startCommand?.security };
+    return { ...this.#context, random: this.#createRandom(), security: this.#startCommand?.security };
+  }
+
+  /** Each client and the partitioner get a sequence of their own, so that one's retries do not change the others' choices. */
+  #createRandom(): Random {
+    const seed = this.#startCommand?.randomSeed ?? null;
+    return seed === null ? this.#context.random : new SeededRandom(seed);
   }
 
   get #settings(): ProducerSettings | undefined {

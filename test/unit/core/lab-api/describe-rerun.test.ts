@@ -199,9 +199,9 @@ describe('the last slide', () => {
       tell('timing', { unticked: [2] }, played, toStep('transactions.skipToTimeout')),
     ).toMatchInlineSnapshot(`
       [
-        "The result differs as a matter of timing.",
+        "The result differs, but timing can explain that.",
         "Changed: step 2 left out. transaction.timeout.ms ran out for A before step 5, in this run only. The runs first differ at step 7 (Start B as a second instance of A). Originally, A was fenced, but not this time.",
-        "타이밍 때문에 결과가 달라졌습니다.",
+        "결과가 다르지만 타이밍 때문일 수 있습니다.",
         "변경: 2단계 제외. 이번 실행에서만 5단계 전에 A의 transaction.timeout.ms가 지났습니다. 첫 차이는 7단계(A와 같은 ID의 새 프로듀서 B 시작)입니다. 원래는 A가 펜싱되었고, A의 o-3, o-4가 중단되었지만, 이번에는 그렇지 않았습니다.",
       ]
     `);

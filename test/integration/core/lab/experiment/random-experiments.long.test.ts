@@ -41,6 +41,27 @@ test.each(sample(SEEDS, { long: 2 }))('does not call a hasty run different (seed
 });
 
 /**
+ * The fixed seeds cover a send just after a broker's restart (236), a retry at the end (282), a stepped retry with other records behind it
+ * (289, 363), and a producer that starts while its rival commits (366) or starts (456).
+ */
+test.each([...new Set([236, 282, 289, 363, 366, 456, ...sample(SEEDS, { long: 1 })])])(
+  'does not blame a change for a race (seed %i)',
+  async (seed) => {
+    const original = await SimLab.start(seed % 5 === 1 ? 3 : 1);
+    const random = new SeededRandom(seed);
+    const pick = (pausesMs: readonly number[]) => pausesMs[random.nextInt(pausesMs.length)] ?? 0;
+    await pressAtRandom(original.lab, seed, 30, () =>
+      original.settle(sleep(original.lab.clock, pick([200, 500, 2_000, 40, 1_007, 990, 3_004, THINK_MS]))),
+    );
+    const settings = ['A', 'B'].map((process) => ({ process, key: 'buffer.memory', value: '33554433' }));
+    const { play } = await startRerun(original, { settings });
+    const view = await play(() => (seed % 2 === 0 ? pick([0, 300, 2_000, 7_000]) : 0));
+    // Chance decides which processor leads a group, so that a step can name a message which another one has sent.
+    expect(['same', 'timing', 'incomplete'], formatPlayed(view)).toContain(view.end?.verdict);
+  },
+);
+
+/**
  * A third of the odd seeds keep their patterns. The fixed seeds cover an auto-send whose first send meets a fault (27), that is fenced at
  * once (30), whose later keys decide an error (33), that ends before a rejected command (61), that runs step by step (203), and that a
  * processor waits for (241).
