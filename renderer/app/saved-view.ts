@@ -35,6 +35,12 @@ export function saveView(view: SavedView | null): void {
 
 /** Reloads the page once. Another reload or history change would race with the navigation in progress. */
 export function reloadPage(): void {
-  if (!isReloading) location.reload();
+  if (isReloading) return;
   isReloading = true;
+  location.reload();
+}
+
+/** Returns true once `reloadPage` has been called. */
+export function isPageReloading(): boolean {
+  return isReloading;
 }

@@ -2,6 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
+import { RecipePage } from './pages/recipe-page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -130,7 +131,7 @@ test('an edit with a mistake is still in the editor after it was closed', { tag:
   await editor.getByRole('radio', { name: 'List' }).click();
   await page.keyboard.press('Escape');
   await expect(reminder).toBeVisible();
-  await ui.button('Run again').click();
+  await ui.button('Start afresh').click();
   await expect(page.getByRole('dialog')).toContainText('has a mistake');
   await page.keyboard.press('Escape');
   await nextRecord.click();
@@ -261,4 +262,44 @@ test('a replaced pattern comes back, and a corrected count leaves no reminder', 
   await choose('Pattern');
   await editor.getByRole('button', { name: 'Replace the list' }).click();
   await expect(editor.getByLabel('Value')).toHaveValue(ORDERS[0] ?? '');
+});
+
+test('an edit with a mistake outlasts a reload and another lab, but not its producer', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const { ui, a, text } = await openListEditor(page, lab.url);
+  const reminder = ui.client('A').getByText('Your last edit has a mistake');
+  const pressAndReload = (name: string) => Promise.all([page.waitForEvent('load'), ui.button(name).click()]);
+  const typeMistake = async (mistake: string) => {
+    await text.fill(mistake);
+    await expect(a.editor.getByRole('alert')).toBeVisible();
+  };
+  const unfinished = `${ORDERS[0]}\n{"orderId":`;
+  await typeMistake(unfinished);
+  await page.reload();
+  await expect(reminder).toBeVisible();
+
+  await ui.button('Run again').click();
+  await pressAndReload('Start');
+  await new RecipePage(page).next.click();
+  await a.nextRecord.click();
+  await a.editor.getByRole('radio', { name: 'List' }).click();
+  await expect(text, 'this is another lab’s producer').toHaveValue('');
+  await typeMistake(`${ORDERS[1]}\n{`);
+  await ui.button('Return to my lab').click();
+  await expect(page.getByRole('dialog', { name: 'Return to my lab' })).toContainText('has a mistake');
+  await pressAndReload('Return');
+  await ui.openSandbox();
+  await expect(reminder).toBeVisible();
+  await a.press('Restart');
+  await a.nextRecord.click();
+  await expect(text).toHaveValue(unfinished);
+
+  await ui.button('Start afresh').click();
+  await pressAndReload('Delete and start afresh');
+  await ui.openSandbox();
+  await ui.addProducer();
+  await expect(a.nextRecord).toBeVisible();
+  await expect(reminder).toBeHidden();
+  expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('ORD-');
 });

@@ -19,6 +19,11 @@ export function hasRemoval({ events }: LabEventBatch): boolean {
   return events.some(({ type }) => type === 'lab.dataRemoved');
 }
 
+/** Returns whether a client was removed from the lab. */
+export function hasRemovedClient({ events }: LabEventBatch): boolean {
+  return events.some(({ type }) => type === 'process.removed');
+}
+
 /** Returns the names of the topics that were deleted. */
 export function listDeletedTopics({ events }: LabEventBatch): readonly string[] {
   return events.flatMap(({ type, data }) => (type === 'topic.deleted' ? [data.topic] : []));

@@ -7,14 +7,25 @@
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
   import DiskUsage from '../settings/DiskUsage.svelte';
+  import DiscardedEdit from './records/DiscardedEdit.svelte';
+  import { useSandbox } from './sandbox-store.svelte.ts';
 
   const labWindow = useLabWindow();
   const { session, source, cursor } = labWindow;
+  const sandbox = useSandbox();
   const text = useText();
   const { t } = text;
   let losses: readonly ResetLoss[] = $state.raw([]);
   let isOpen = $state(false);
   let isBusy = $state(false);
+
+  /** The lab reports its own losses, but does not know of an edit that only this window has. */
+  async function begin(): Promise<void> {
+    await sandbox.recordsEditor?.commit();
+    losses = [];
+    isOpen = sandbox.hasRejectedEdit('lab');
+    if (!isOpen) await start([]);
+  }
 
   async function start(confirmed: readonly ResetLoss[]): Promise<void> {
     isBusy = true;
@@ -32,7 +43,7 @@
   title={t('afresh.hint', { savesRuns: String(session.lab?.savesRuns) })}
   disabled={cursor.isPast}
   {isBusy}
-  onclick={() => void start([])}
+  onclick={() => void begin()}
   >{t('afresh.action')}</Button
 >
 {#if isOpen}
@@ -51,7 +62,8 @@
         </li>
       {/each}
     </ul>
-    {#if losses.every(({ kind }) => kind !== 'run' && kind !== 'temporaryRun')}
+    <DiscardedEdit />
+    {#if session.lab?.savesRuns && losses.every(({ kind }) => kind !== 'run' && kind !== 'temporaryRun')}
       <p>{t('afresh.saved')}</p>
     {/if}
     <DiskUsage />

@@ -80,6 +80,8 @@ export const sandboxEn = {
   'compose.restartAuto': 'Turn it on again',
   'compose.listStays': 'The producer keeps its list until you enter another one or choose Pattern.',
   'compose.hasDraft': 'Your last edit has a mistake and is not stored. The records are unchanged.',
+  'compose.discardsEdit':
+    'An edit of a producer’s records has a mistake and is not stored. It is deleted with the producer.',
   'compose.mode': 'Kind of records',
   'compose.mode.pattern': 'Pattern',
   'compose.mode.list': 'List',

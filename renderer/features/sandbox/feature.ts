@@ -1,6 +1,6 @@
 import FlaskConical from '@lucide/svelte/icons/flask-conical';
 import Plus from '@lucide/svelte/icons/plus';
-import { listDeletedTopics } from '../../app/connection/event-batch.ts';
+import { hasRemovedClient, listDeletedTopics } from '../../app/connection/event-batch.ts';
 import type { FeatureFactory } from '../../app/feature.ts';
 import LabScreen from '../processes/LabScreen.svelte';
 import ContinueDialog from './copy/ContinueDialog.svelte';
@@ -52,6 +52,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
     ],
     onEvents(batch) {
       recipes.closeIfDeleted(listDeletedTopics(batch));
+      if (hasRemovedClient(batch)) void sandbox.keptEdits.prune();
       // An empty Fetch can be the first sign of an external client's topic.
       if (
         !batch.isIdle ||
@@ -64,6 +65,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
     },
     onLoaded(isFirstLoad) {
       if (isFirstLoad) recipes.resumeAfterReload();
+      void sandbox.keptEdits.prune();
     },
     commands: () => [
       { title: t('sandbox.add.producer'), hint: t('area.sandbox'), icon: Plus, run: addProducer },

@@ -79,6 +79,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.restartAuto': '다시 켜기',
   'compose.listStays': '다른 목록을 입력하거나 패턴을 선택할 때까지 프로듀서의 목록은 그대로 남습니다.',
   'compose.hasDraft': '마지막 수정에 오류가 있어 저장되지 않았습니다. 레코드는 바뀌지 않았습니다.',
+  'compose.discardsEdit':
+    '프로듀서의 레코드를 수정한 내용에 오류가 있어 저장되지 않았습니다. 그 내용은 프로듀서와 함께 삭제됩니다.',
   'compose.mode': '레코드 종류',
   'compose.mode.pattern': '패턴',
   'compose.mode.list': '목록',

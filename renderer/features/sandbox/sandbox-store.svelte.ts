@@ -1,5 +1,6 @@
 import { createContext } from 'svelte';
-import { SvelteMap, SvelteSet } from 'svelte/reactivity';
+import { on } from 'svelte/events';
+import { SvelteSet } from 'svelte/reactivity';
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { EXTERNAL_CLIENTS_MAX, isExternalProcess } from '#core/base/external-process.ts';
 import { findFreeName } from '#core/base/free-name.ts';
@@ -11,10 +12,12 @@ import type { HeadlineView, MomentName } from '#core/lab-api/views/moment-views.
 import { desktop } from '../../app/connection/desktop.ts';
 import { combineKnown, loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import { isPageReloading } from '../../app/saved-view.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { GUARANTEES } from './producer/producer-form.ts';
-import { type RecordsDraft, RecordsEditor, type RecordsMode } from './records/records-editor.svelte.ts';
+import { KeptEdits } from './records/kept-edits.svelte.ts';
+import { RecordsEditor, type RecordsMode } from './records/records-editor.svelte.ts';
 import { SteppingStore } from './stepping/stepping-store.svelte.ts';
 
 /** The tabs of the main panel. */
@@ -43,17 +46,11 @@ export class SandboxStore {
   readonly externalClients: SourceView<readonly ExternalClientView[]>;
   readonly headline: SourceView<HeadlineView>;
   readonly stepping: SteppingStore;
+  readonly keptEdits: KeptEdits;
   /** Whether the user has chosen the selected card, so that the view no longer follows the headline. */
   #isPinned = $state(false);
   /** The clients that had a card when the user chose one. */
   #idsWhenPinned: readonly string[] = [];
-  /** For each producer, the pattern or list that its last editor could not store, and the records that it was to replace. */
-  readonly #drafts = new SvelteMap<
-    string,
-    { readonly draft: RecordsDraft | undefined; readonly base: string }
-  >();
-  /** Each producer's last pattern, which the lab no longer has once a list has replaced it. */
-  readonly #patterns = new Map<string, RecordsEditor['pattern']>();
   /** The external clients that a live headline has named, each with the kinds of its moments. */
   readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
   /** Resolves when the editor that was closed last has stored its edits. */
@@ -64,13 +61,15 @@ export class SandboxStore {
   constructor(labWindow: LabWindow) {
     this.#labWindow = labWindow;
     this.stepping = new SteppingStore(labWindow, this);
+    this.keptEdits = new KeptEdits(labWindow);
     const { session, source } = labWindow;
     this.externalClients = new SourceView(
       source.cluster,
       [],
       async (ref) => (await session.call('clients.external', ref)).value,
     );
-    $effect(() => desktop?.setEditRejected(this.hasRejectedEdit));
+    $effect(() => desktop?.setEditRejected(this.hasRejectedEdit('window')));
+    $effect(() => on(window, 'beforeunload', (event) => this.#beforeUnload(event)));
     let expiresAtMs: number | undefined = $state();
     this.headline = new SourceView<HeadlineView>(
       source.cluster,
@@ -232,45 +231,37 @@ export class SandboxStore {
     if (process === null) return;
     this.pinClient(process);
     this.recordsEditor = new RecordsEditor(this.#labWindow, process);
-    const pattern = process.settings.list && this.#patterns.get(processId);
-    if (pattern) this.recordsEditor.pattern = pattern;
-    const draft = this.findDraft(processId);
+    const { pattern, draft } = this.keptEdits.find(processId) ?? {};
+    if (pattern && process.settings.list) this.recordsEditor.pattern = pattern;
     if (draft) this.recordsEditor.resume(draft);
     if (mode) this.recordsEditor.mode = mode;
   }
 
-  /** Returns the records that a producer's last editor could not store, unless it would replace what another instance has got since. */
-  findDraft(processId: string): RecordsDraft | undefined {
-    const { draft, base } = this.#drafts.get(processId) ?? {};
-    return base === this.#identifyRecords(processId) ? draft : undefined;
-  }
-
-  /** True while there is an edit with a mistake, which only this page has. */
-  get hasRejectedEdit(): boolean {
-    const editor = this.recordsEditor;
-    if (editor?.isRejected) return true;
-    return [...this.#drafts].some(
-      ([id, { draft }]) => draft && id !== editor?.processId && this.findDraft(id),
-    );
+  /** Returns true while there is an edit with a mistake, which only this window has. */
+  hasRejectedEdit(scope: 'lab' | 'window'): boolean {
+    return this.recordsEditor?.isRejected || this.keptEdits.hasMistake(scope, this.recordsEditor);
   }
 
   /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported, and kept for correction. */
   closeRecords(editor = this.recordsEditor): void {
     if (editor === null || editor !== this.recordsEditor) return;
     this.recordsEditor = null;
-    const { processId, pattern } = editor;
-    this.#patterns.set(processId, pattern);
-    this.#closing = this.#labWindow
-      .attempt(() => editor.save())
-      .then(() =>
-        this.#drafts.set(processId, { draft: editor.draft, base: this.#identifyRecords(processId) }),
-      );
+    this.#closing = this.#labWindow.attempt(() =>
+      editor.save().finally(() => {
+        this.keptEdits.keep(editor);
+        // The editor also closes when its producer is removed.
+        void this.keptEdits.prune();
+      }),
+    );
   }
 
-  /** Returns a text that changes with a producer's pattern or list. */
-  #identifyRecords(processId: string): string {
-    const { list, template } = this.#labWindow.labStore.findProcess(processId)?.settings ?? {};
-    return JSON.stringify([list?.id, template]);
+  /** A browser asks before it leaves, which gives a pending edit time. The desktop application waits and asks by itself. */
+  #beforeUnload(event: BeforeUnloadEvent): void {
+    const editor = this.recordsEditor;
+    const isAtRisk = editor?.isPending || (this.hasRejectedEdit('window') && !isPageReloading());
+    if (isAtRisk && !desktop) event.preventDefault();
+    if (editor) this.keptEdits.keep(editor);
+    void editor?.commit();
   }
 
   /** Resolves when the lab has what the user has typed for a producer. @throws {LabError} If that is invalid. */

@@ -187,7 +187,10 @@
   {#if process && hasAllButtons}
     <div class="row lifecycle">{@render lifecycle()}</div>
   {/if}
-  {#if hasAllButtons && !isEditing && !cursor.isPast && sandbox.findDraft(client.id)}
+  {#if hasAllButtons &&
+    !isEditing &&
+    !cursor.isPast &&
+    sandbox.keptEdits.find(client.id)?.draft?.rejected.length}
     <p class="error">{t('compose.hasDraft')}</p>
   {/if}
   {#if isOpen}

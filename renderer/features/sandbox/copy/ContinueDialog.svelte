@@ -10,6 +10,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import DiscardedEdit from '../records/DiscardedEdit.svelte';
 
   const labWindow = useLabWindow();
   const { panels, session, source, snapshots } = labWindow;
@@ -81,6 +82,9 @@
         <b>{current ? t(session.lab?.savesRuns ? 'copy.replaces' : 'copy.notSaved') : t('copy.lab')}</b>
       </li>
     </ul>
+    {#if current}
+      <DiscardedEdit />
+    {/if}
     <JobProgressBar {job} label={t('copy.copying')} />
   {:else}
     <p role="status">{t('ui.loading')}</p>

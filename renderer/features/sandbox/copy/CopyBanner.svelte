@@ -5,6 +5,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import DiscardedEdit from '../records/DiscardedEdit.svelte';
 
   const { copy }: { readonly copy: SnapshotCopyView } = $props();
   const labWindow = useLabWindow();
@@ -42,6 +43,7 @@
 </Dialog>
 <Dialog bind:isOpen={isConfirming} title={t('copy.leave')}>
   <p>{t(session.lab?.savesRuns ? 'copy.replaces' : 'copy.notSaved')}</p>
+  <DiscardedEdit />
   {#snippet actions()}
     <Button disabled={isLeaving} onclick={() => (isConfirming = false)}>{t('action.cancel')}</Button>
     <Button kind="primary" isBusy={isLeaving} onclick={() => void leave()}>{t('copy.leave.confirm')}</Button>

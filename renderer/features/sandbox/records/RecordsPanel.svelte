@@ -4,7 +4,6 @@
   import { untrack } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
-  import { desktop } from '../../../app/connection/desktop.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
@@ -63,19 +62,11 @@
       if (!(await sandbox.useRecords({ id }, 'producers.startAuto'))) return;
   }
 
-  /** A browser asks before it leaves, which gives the edit time. The desktop application waits by itself. */
-  function storeBeforeUnload(event: BeforeUnloadEvent): void {
-    if (sandbox.recordsEditor?.isPending && !desktop) event.preventDefault();
-    void sandbox.recordsEditor?.commit();
-  }
-
   function listTopics(...shown: string[]) {
     const own = labStore.sandboxTopics.value.flatMap(({ name, isForeign }) => (isForeign ? [] : name));
     return [...new Set([...shown, ...own])].map((name) => ({ value: name, label: name }));
   }
 </script>
-
-<svelte:window onbeforeunload={storeBeforeUnload} />
 
 {#snippet panel(editor: RecordsEditor, process: ProcessView)}
   {const title = $derived(t('compose.title', { process: toProcessLabel(editor.processId) }))}

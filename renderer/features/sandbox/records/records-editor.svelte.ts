@@ -26,10 +26,9 @@ export const EDITABLE_LENGTH_MAX = 65_536;
 /** The kind of records that a producer sends. */
 export type RecordsMode = 'pattern' | 'list';
 /** A pattern or list as it was typed. */
-export type RecordsDraft = Pick<
-  RecordsEditor,
-  'mode' | 'pattern' | 'topic' | 'text' | 'fileName' | 'choices'
-> & { readonly rejected: readonly RecordsMode[] };
+type RecordsDraft = Pick<RecordsEditor, 'mode' | 'pattern' | 'topic' | 'text' | 'fileName' | 'choices'> & {
+  readonly rejected: readonly RecordsMode[];
+};
 type OwnRecords = InputOf<'producers.setRecords'>['records'];
 
 /** The fields of the open editor of a producer's records. Every valid edit is stored in the lab, which owns the records. */

@@ -13,7 +13,7 @@
   import ErrorBlock from '../../../../ui/ErrorBlock.svelte';
   import Dialog from '../../../../ui/overlays/Dialog.svelte';
   import { formatSourceName } from '../../../sources/source-choices.ts';
-  import { useSandbox } from '../../sandbox-store.svelte.ts';
+  import DiscardedEdit from '../../records/DiscardedEdit.svelte';
   import { useRerun } from '../bar/rerun-store.svelte.ts';
   import ClientChanges from './ClientChanges.svelte';
   import { RerunForm } from './rerun-form.svelte.ts';
@@ -22,7 +22,6 @@
   const labWindow = useLabWindow();
   const { panels, session, snapshots, cursor } = labWindow;
   const rerun = useRerun();
-  const sandbox = useSandbox();
   const text = useText();
   const { t } = text;
   const source = $derived(panels.rerun?.source);
@@ -127,8 +126,8 @@
             </ul>
           </section>
         {/if}
-        {#if sandbox.hasRejectedEdit}
-          <ErrorBlock isBar title={t('rerunDialog.discardsEdit')} />
+        {#if session.lab?.snapshotCopy}
+          <DiscardedEdit />
         {/if}
         {#if job.failure}
           <ErrorBlock isBar title={t('rerunDialog.failed')} {...formatFailureDetails(job.failure, text)} />

@@ -13,8 +13,6 @@ export const rerunDialogEn = {
   'rerunDialog.omissions': 'Not repeated',
   'rerunDialog.unplayed':
     'The experiment has not been played from step {number} on, so those steps are not listed. To repeat all of it, open the original run from the Source menu.',
-  'rerunDialog.discardsEdit':
-    'An edit of a producer’s records has a mistake and is not stored. Start discards it.',
   'rerunDialog.change': 'Change something, if you like',
   'rerunDialog.unset': '{key} is not set',
   'rerunDialog.was': 'was {value}',

@@ -15,8 +15,6 @@ export const rerunDialogKo: Record<keyof typeof rerunDialogEn, string> = {
   'rerunDialog.omissions': '반복하지 않는 것',
   'rerunDialog.unplayed':
     '실험의 {number}단계부터는 아직 실행하지 않아 목록에 없습니다. 전체를 반복하려면 소스 메뉴에서 원래 실행을 여세요.',
-  'rerunDialog.discardsEdit':
-    '프로듀서의 레코드를 수정한 내용에 오류가 있어 저장되지 않았습니다. 시작하면 그 내용이 사라집니다.',
   'rerunDialog.change': '원하면 설정을 바꿔 보세요',
   'rerunDialog.unset': '{key} 설정 안 함',
   'rerunDialog.was': '원래 값: {value}',
