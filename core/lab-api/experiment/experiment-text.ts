@@ -75,7 +75,7 @@ const en = {
   'contrast.both': 'Originally, {before}. This time, {now}.',
   'contrast.before': 'Originally, {before}, but not this time.',
   'contrast.now': 'Only this time, {now}.',
-  'played.timing': 'This depends on timing, such as a timeout or the pace of the steps.',
+  'played.timing': 'This can come from timing, such as a timeout or the pace of the steps.',
   'played.skipped': 'This step could not be repeated.',
   'played.unneeded': 'This run has no such message, so the step was not needed.',
 
@@ -211,7 +211,7 @@ const ko: Record<ExperimentTextKey, string> = {
   'contrast.both': '원래는 {before}지만, 이번에는 {now}습니다.',
   'contrast.before': '원래는 {before}지만, 이번에는 그렇지 않았습니다.',
   'contrast.now': '원래와 달리 {now}습니다.',
-  'played.timing': '타임아웃이나 단계를 진행하는 속도 같은 타이밍에 따라 달라지는 결과입니다.',
+  'played.timing': '타임아웃이나 단계를 진행하는 속도 같은 타이밍 때문일 수 있습니다.',
   'played.skipped': '이 단계는 그대로 반복하지 못했습니다.',
   'played.unneeded': '이번 실행에는 해당 메시지가 없어 이 단계가 필요하지 않았습니다.',
 

@@ -93,10 +93,16 @@ export class Judge {
    * Ends the step that is playing.
    * @param reason Why it failed, if it did.
    * @param isUnneeded True if this run has no use for it.
+   * @param busy The letters of the clients that are still at work in this run.
    */
-  endStep({ number, step }: PlannedStep, reason: Message | undefined, isUnneeded: boolean): void {
+  endStep(
+    { number, step }: PlannedStep,
+    reason: Message | undefined,
+    isUnneeded: boolean,
+    busy: readonly string[],
+  ): void {
     this.#isPaced ||= step.busy !== undefined;
-    this.#races.follow(step);
+    this.#races.follow(step, busy);
     const [expected, outcome] = [this.#expected, this.#observed];
     const isSame = isSameOutcome(expected, outcome);
     const isDeferred = reason === undefined && step.busy !== undefined && !this.#isAtLastStep && !isSame;

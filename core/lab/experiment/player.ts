@@ -239,7 +239,8 @@ export class Player implements Rerun {
     }
     if (!this.#isActive) return;
     if (this.#isOverfull) return this.#play();
-    this.#judge.endStep(planned, isUnneeded ? undefined : reason, isUnneeded);
+    const busy = this.#lab.recorder.findBusy()?.flatMap((label) => this.#toLetter(label) ?? []) ?? [];
+    this.#judge.endStep(planned, isUnneeded ? undefined : reason, isUnneeded, busy);
     this.#judge.noteDeviations(this.#autoSends.listDeviations(step));
     this.#autoSends.release(step);
   }

@@ -8,70 +8,70 @@ import { hasSameErrors, isSameOutcome, renameClients } from '#core/lab-api/exper
 import { listChangedClients, type RerunPlan } from './rerun.ts';
 import { differsOnlyInCounts } from './unrepeated-cause.ts';
 
+/** The steps that act on their own clients only. */
+const CLIENT_CALL = /^(producers|consumers|transactions)\./;
 /** The steps that take their turn behind their client's unfinished work. */
 const PATIENT_CALL = /^producers\.(begin|send|sendTombstone|flush|commit|setRecords|rewindList)$/;
-/** The settings that can rule an anomaly out. */
-const GUARANTEES: readonly (readonly [setting: string, isAnomaly: (row: RecordChange) => boolean])[] = [
-  ['acks', ({ status }) => status === 'lost'],
-  ['enable.idempotence', ({ copies }) => copies > 1],
-  ['retries', ({ copies }) => copies > 1],
-];
+const RESTARTING_CALL = /^producers\.(restart|configure)$/;
+
+/** An anomaly, and the values of a setting that rule it out. Null is the default value. */
+interface Guarantee {
+  readonly values: readonly (string | null)[];
+  isAnomaly(row: RecordChange): boolean;
+}
+
+const GUARANTEES: ReadonlyMap<string, Guarantee> = new Map([
+  ['acks', { values: [null, 'all', '-1'], isAnomaly: ({ status }) => status === 'lost' }],
+  ['enable.idempotence', { values: [null, 'true'], isAnomaly: ({ copies }) => copies > 1 }],
+  ['retries', { values: ['0'], isAnomaly: ({ copies }) => copies > 1 }],
+]);
 
 /**
- * Follows the clients that were still at work in the original when a later step began. How far such a client gets until that step depends
- * on the pace of each run.
+ * Follows the clients that were still at work in both runs when a later step began. How far such a client gets until that step depends on
+ * the pace of each run. All lists have the clients' letters.
  */
 export class Races {
   readonly #plan: RerunPlan;
   readonly #clients: readonly ExperimentClient[];
-  /** The letters of the clients that were busy at the end of the latest step. */
-  #busy: readonly string[] = [];
-  /** True if any was at its start. */
-  #beganEarly = false;
-  /** The letters of the clients whose work a step has interrupted, until that work has ended. */
+  readonly #consumers: readonly string[];
+  /** The clients that were at work at the end of the latest step, and those of them whose work is their start. */
+  #working: readonly string[] = [];
+  #starting: readonly string[] = [];
+  /** The clients whose work a step has interrupted, until that work has ended. */
   #interrupted: readonly string[] = [];
-  /** The letters of the clients that had a waiting message at the end of the latest step. */
+  /** The clients that had a waiting message at the end of the latest step, and those of them that have been given more records meanwhile. */
   #waiting: readonly string[] = [];
-  /** Those of them that have been given more records meanwhile. */
   #queued: readonly string[] = [];
   readonly #paused = new Set<string>();
-  /** True once one of several brokers has stopped. A client learns of the new leaders when its metadata expires, or from an error. */
-  #hasNewLeaders = false;
-  #hasFaults = false;
+  /** The latest step and those before it. */
+  readonly #steps: ExperimentStep[] = [];
 
   constructor(plan: RerunPlan) {
     this.#plan = plan;
     this.#clients = listClients(plan.experiment.steps);
+    this.#consumers = this.#clients.flatMap(({ process, settings }) => (settings.consumer ? process : []));
   }
 
-  /** Moves on to a step. */
-  follow(step: ExperimentStep): void {
+  /** Moves on to a step, at whose end the `busy` clients are at work in this run. */
+  follow(step: ExperimentStep, busy: readonly string[]): void {
     const actors = listActors(step);
-    const unfinished = [...this.#busy, ...this.#waiting, ...this.#paused];
-    // A retry then races with the queued records, because both wait for the sender's clock.
-    const overtaken = isGivenUp(step) ? this.#queued.filter((letter) => actors.includes(letter)) : [];
-    const senders =
+    const unfinished = [...this.#working, ...this.#waiting, ...this.#paused];
+    const interrupted = [
+      ...this.#interrupted.filter((letter) => unfinished.includes(letter)),
+      ...this.#listInterrupted(step),
+    ];
+    const launched = RESTARTING_CALL.test(step.call) ? actors : step.started;
+    // The player waits for a start, and the speaker can have waited for earlier work. Otherwise a change has done away with the work.
+    const working = [...busy, ...launched, ...this.#working];
+    this.#working = step.busy?.filter((letter) => working.includes(letter)) ?? [];
+    this.#starting = [...this.#starting, ...launched].filter((letter) => this.#working.includes(letter));
+    // The end of the recording cuts all work short.
+    const isLast = this.#steps.push(step) === this.#plan.steps.length;
+    this.#interrupted = [...new Set([...interrupted, ...(isLast ? this.#working : [])])];
+    const queued =
       step.call === 'producers.send' ? actors.filter((each) => this.#waiting.includes(each)) : [];
     this.#waiting = step.waiting.map(({ process }) => process);
-    this.#queued = [...this.#queued, ...senders].filter((letter) => this.#waiting.includes(letter));
-    const isInterrupted = (letter: string) =>
-      !PATIENT_CALL.test(step.call) ||
-      // A waiting message stops its sender's clock.
-      this.#waiting.includes(letter) ||
-      this.#listRivals(letter).some((rival) => actors.includes(rival));
-    this.#interrupted = [
-      ...new Set([
-        ...this.#interrupted.filter((letter) => unfinished.includes(letter)),
-        ...this.#busy.filter(isInterrupted),
-        ...overtaken,
-        // The recording's end cuts the work short.
-        ...((step === this.#plan.steps.at(-1)?.step && step.busy) || []),
-      ]),
-    ];
-    this.#hasNewLeaders ||= this.#plan.experiment.brokerCount > 1 && /^broker\.(stop|crash)$/.test(step.call);
-    this.#hasFaults ||= step.call === 'faults.add';
-    this.#beganEarly = this.#busy.length > 0;
-    this.#busy = step.busy ?? [];
+    this.#queued = [...this.#queued, ...queued].filter((letter) => this.#waiting.includes(letter));
     for (const letter of actors)
       if (step.call === 'producers.pause') this.#paused.add(letter);
       else if (/^producers\.(resume|kill|configure)$/.test(step.call)) this.#paused.delete(letter);
@@ -80,27 +80,44 @@ export class Races {
   /** Returns true if a race can explain how two outcomes of the latest step differ. */
   canExplain(expected: Outcome, observed: Outcome): boolean {
     // The number of retries depends on when the next step begins.
-    if (this.#beganEarly && differsOnlyInCounts(expected, observed)) return true;
+    if (this.#steps.at(-2)?.busy !== undefined && differsOnlyInCounts(expected, observed)) return true;
     if (isSameOutcome(expected, observed) || this.#isPurposeOfChange(expected, observed)) return false;
-    // The known leaders decide which records share the request that meets a fault.
-    if (
-      this.#hasNewLeaders &&
-      this.#hasFaults &&
-      expected.errors.length > 0 &&
-      hasSameErrors(expected, observed)
-    )
-      return true;
-    if (this.#interrupted.length === 0) return false;
-    const affected = [
-      ...this.#interrupted.flatMap((letter) => [letter, ...this.#listRivals(letter)]),
-      ...this.#clients.flatMap(({ process, settings }) => (settings.consumer ? process : [])),
-    ];
+    if (this.#canRegroup && expected.errors.length > 0 && hasSameErrors(expected, observed)) return true;
+    const affected = [...this.#interrupted, ...this.#consumers];
     const keepOthers = (outcome: Outcome) =>
       renameClients(outcome, (letter) => (affected.includes(letter) ? undefined : letter));
-    return isSameOutcome(keepOthers(expected), keepOthers(observed));
+    return this.#interrupted.length > 0 && isSameOutcome(keepOthers(expected), keepOthers(observed));
   }
 
-  /** Returns the letters of the other clients that have a client's transactional ID. */
+  /** True if a fault can meet a request with other records, because a client learns of new leaders only when its metadata expires. */
+  get #canRegroup(): boolean {
+    const has = (pattern: RegExp) => this.#steps.some(({ call }) => pattern.test(call));
+    return this.#plan.experiment.brokerCount > 1 && has(/^broker\.(stop|crash)$/) && has(/^faults\.add$/);
+  }
+
+  /** Returns the clients whose work a step interrupts. */
+  #listInterrupted(step: ExperimentStep): readonly string[] {
+    const { call, input, waiting } = step;
+    const actors = [...listActors(step), ...step.started];
+    const isHit = (letter: string) =>
+      !CLIENT_CALL.test(call) ||
+      (actors.includes(letter) && !PATIENT_CALL.test(call)) ||
+      this.#listRivals(letter).some((rival) => actors.includes(rival)) ||
+      // A consumer depends on its input and on its group, and a waiting message stops its sender's clock.
+      this.#consumers.includes(letter) ||
+      waiting.some(({ process }) => process === letter);
+    const hit = this.#working.filter(isHit);
+    const isGivenUp = call === 'faults.timeOut' || (call === 'faults.release' && input.outcome === 'dropped');
+    return [
+      ...hit,
+      // A start fences them at a moment that is not recorded.
+      ...hit.flatMap((letter) => (this.#starting.includes(letter) ? this.#listRivals(letter) : [])),
+      // The retry races with the queued records.
+      ...this.#queued.filter((letter) => isGivenUp && actors.includes(letter)),
+    ];
+  }
+
+  /** Returns the other clients that have a client's transactional ID. */
   #listRivals(letter: string): readonly string[] {
     const ids = this.#clients.flatMap(({ process, settings }) =>
       process === letter ? (settings.transactionalId ?? []) : [],
@@ -112,22 +129,16 @@ export class Races {
 
   /** Returns true if one run has what a change is meant to bring about or to prevent, and the other has not. */
   #isPurposeOfChange(expected: Outcome, observed: Outcome): boolean {
-    const plan = this.#plan;
+    const { transactionVersion, settings } = this.#plan.changes;
     const changesFencing =
-      plan.changes.transactionVersion !== null || listChangedClients(plan, 'transactional.id').length > 0;
-    return (
-      (changesFencing && !hasSameErrors(expected, observed)) ||
-      GUARANTEES.some(([setting, isAnomaly]) => {
-        const changed = listChangedClients(plan, setting);
-        const has = ({ records }: Outcome) =>
-          records.some((row) => row.count > 0 && changed.includes(row.process) && isAnomaly(row));
-        return has(expected) !== has(observed);
-      })
-    );
+      transactionVersion !== null || listChangedClients(this.#plan, 'transactional.id').length > 0;
+    if (changesFencing && !hasSameErrors(expected, observed)) return true;
+    return settings.some(({ process, key, was, value }) => {
+      const guarantee = GUARANTEES.get(key);
+      if (!guarantee || guarantee.values.includes(was) === guarantee.values.includes(value)) return false;
+      const has = ({ records }: Outcome) =>
+        records.some((row) => row.count > 0 && row.process === process && guarantee.isAnomaly(row));
+      return has(expected) !== has(observed);
+    });
   }
-}
-
-/** Returns true if a step makes a client give up on a waiting message. */
-function isGivenUp({ call, input }: ExperimentStep): boolean {
-  return call === 'faults.timeOut' || (call === 'faults.release' && input.outcome === 'dropped');
 }
