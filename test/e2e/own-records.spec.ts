@@ -303,3 +303,25 @@ test('an edit with a mistake outlasts a reload and another lab, but not its prod
   await expect(reminder).toBeHidden();
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('ORD-');
 });
+
+test('the next recipe keeps a producer whose records were edited, also just before a reload', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const [ui, guide, a] = [new LabPage(page), new RecipePage(page), new ProcessCard(page, 'A')];
+  const reminder = ui.client('A').getByText('Your last edit has a mistake');
+  const text = a.editor.getByLabel('Text of the list');
+  const unfinished = `${ORDERS[0]}\n{"orderId":`;
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  await guide.choose('Fence a zombie');
+  await a.nextRecord.click();
+  await a.editor.getByRole('radio', { name: 'List' }).click();
+  await text.fill(unfinished);
+  await page.reload();
+  await expect(reminder).toBeVisible();
+  await guide.choose('Cause a duplicate');
+  await new ProcessCard(page, 'B').expectState('running');
+  await ui.selectClient('A');
+  await a.nextRecord.click();
+  await expect(text).toHaveValue(unfinished);
+});

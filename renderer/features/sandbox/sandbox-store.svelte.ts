@@ -242,6 +242,15 @@ export class SandboxStore {
     return this.recordsEditor?.isRejected || this.keptEdits.hasMistake(scope, this.recordsEditor);
   }
 
+  /** Closes the editor, and returns the IDs of the producers whose records the user has edited. */
+  async listEditedIds(): Promise<readonly string[]> {
+    this.closeRecords();
+    await this.#closing;
+    return this.#labWindow.labStore.sandboxProcesses.flatMap(({ id, settings }) =>
+      settings.list || this.keptEdits.find(id) ? id : [],
+    );
+  }
+
   /** Closes the editor, unless another has replaced it. An edit that cannot be stored is reported, and kept for correction. */
   closeRecords(editor = this.recordsEditor): void {
     if (editor === null || editor !== this.recordsEditor) return;
@@ -260,8 +269,10 @@ export class SandboxStore {
     const editor = this.recordsEditor;
     const isAtRisk = editor?.isPending || (this.hasRejectedEdit('window') && !isPageReloading());
     if (isAtRisk && !desktop) event.preventDefault();
-    if (editor) this.keptEdits.keep(editor);
-    void editor?.commit();
+    if (editor === null) return;
+    // The page can end before the lab answers, but not before the editor has found a mistake by itself.
+    this.keptEdits.keep(editor);
+    void editor.commit().then(() => this.keptEdits.keep(editor));
   }
 
   /** Resolves when the lab has what the user has typed for a producer. @throws {LabError} If that is invalid. */

@@ -82,12 +82,21 @@ export async function closeRun(call: CallLab, run: RecipeRun): Promise<void> {
   await call('sandbox.endRecipe', null);
 }
 
-/** Turns stepping off, and removes the previous run's clients, their second instances, their open transactions and the fault that it left. Its topics stay. */
-export async function endRun(call: CallLab, run: RecipeRun | undefined): Promise<void> {
+/**
+ * Turns stepping off, and removes the previous run's clients, their second instances, their open transactions and the fault that it left. Its
+ * topics stay, and so do the `editedIds`, which have the user's own records.
+ */
+export async function endRun(
+  call: CallLab,
+  run: RecipeRun | undefined,
+  editedIds: readonly string[] = [],
+): Promise<void> {
   if (run) await removeOwnRules(call, run);
   const { value: processes } = await call('producers.list', {});
   const clients = run ? [run.producer, run.process].flatMap((own) => listInstances(processes, own)) : [];
-  await call('sandbox.unload', { processes: clients.map(({ id }) => id) });
+  await call('sandbox.unload', {
+    processes: clients.map(({ id }) => id).filter((id) => !editedIds.includes(id)),
+  });
   await call('sandbox.endRecipe', null);
 }
 

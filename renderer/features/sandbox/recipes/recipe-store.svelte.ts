@@ -247,7 +247,7 @@ export class RecipeStore {
     const defaults = this.#sandbox.suggestSettings(recipe.isTransactional ? 'transactional' : 'idempotent');
     const topic = this.#sandbox.topic ? labStore.suggestName(recipe.topic) : defaults.topic;
     this.#hide();
-    await endRun(this.#call, this.#latest);
+    await endRun(this.#call, this.#latest, await this.#sandbox.listEditedIds());
     const run = await startRun(this.#call, recipe, { ...defaults, topic });
     this.#remember(run, true);
     await labStore.reloadClients();

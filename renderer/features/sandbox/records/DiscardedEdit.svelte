@@ -9,5 +9,13 @@
 </script>
 
 {#if sandbox.hasRejectedEdit('lab')}
-  <ErrorBlock isBar title={t('compose.discardsEdit')} />
+  <div>
+    <ErrorBlock isBar title={t('compose.discardsEdit')} />
+  </div>
 {/if}
+
+<style>
+  div {
+    margin-block: 10px;
+  }
+</style>

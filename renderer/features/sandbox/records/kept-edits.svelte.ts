@@ -45,7 +45,8 @@ export class KeptEdits {
   }
 
   /** Keeps what an editor has, in place of its producer's earlier edit. */
-  keep({ processId, draft, pattern }: RecordsEditor): void {
+  keep({ processId, draft, pattern, isEdited }: RecordsEditor): void {
+    if (!isEdited) return;
     const earlier = this.find(processId);
     if (earlier) this.#forget(earlier);
     const edit = { lab: this.#lab, processId, draft, pattern };

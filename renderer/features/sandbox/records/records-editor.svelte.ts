@@ -55,6 +55,8 @@ export class RecordsEditor {
   isSaving = $state(false);
   /** The instances whose auto-send typing has turned off, until the user turns it on again. */
   stoppedIds: readonly string[] = $state.raw([]);
+  /** True once the user has typed or chosen anything. */
+  isEdited = false;
   readonly #labWindow: LabWindow;
   readonly #unsaved = new Set<'records' | 'count'>();
   #queue: Promise<unknown>;
@@ -107,6 +109,7 @@ export class RecordsEditor {
   type(changes: Partial<Pick<RecordsEditor, 'pattern' | 'text' | 'choices' | 'count'>>): void {
     if (changes.text?.trim() === '') this.#forgetSource();
     Object.assign(this, changes);
+    this.isEdited = true;
     this.#unsaved.add('count' in changes ? 'count' : 'records');
     const stopAutoSend = () => {
       if (!('count' in changes))
@@ -125,6 +128,7 @@ export class RecordsEditor {
   /** Applies a choice, and stores it at once. */
   choose(changes: Partial<Pick<RecordsEditor, 'mode' | 'pattern' | 'text' | 'choices' | 'topic'>>): void {
     Object.assign(this, changes);
+    this.isEdited = true;
     this.#unsaved.add('records');
     this.save().catch(() => undefined);
   }
