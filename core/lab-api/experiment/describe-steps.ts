@@ -49,7 +49,7 @@ function deriveParams(
       // Only the outcome names the records, so those that no broker stored during the step stay unnamed.
       const [row, ...others] = step.outcome.records.filter(({ process }) => process === step.input.process);
       const isNamed = row !== undefined && others.length === 0 && row.count > 0 && !row.isUncounted;
-      return isNamed
+      return isNamed && !step.hasEarlierRecords
         ? { count: row.count, records: nameRecords(isShifted ? { ...row, labels: [] } : row, language) }
         : { count: 0 };
     }

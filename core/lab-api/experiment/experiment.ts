@@ -87,6 +87,8 @@ const stepFields = {
   /** Set if it launches a producer. */
   numbering: v.optional(numbering),
   outcome: OUTCOME,
+  /** True for a send whose outcome can include records of its producer's earlier sends. */
+  hasEarlierRecords: v.optional(v.boolean()),
   /** The auto-sends that were on during it, at its end. One that the next step fenced is as it was at that moment. */
   autoSends: v.optional(list(autoSend)),
   /** The messages that waited at its end. */

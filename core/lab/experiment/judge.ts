@@ -105,6 +105,7 @@ export class Judge {
     this.#races.follow(step, busy);
     const [expected, outcome] = [this.#expected, this.#observed];
     const isSame = isSameOutcome(expected, outcome);
+    const isMerged = step.call === 'producers.send' && !isSameOutcome(expected, step.outcome);
     const isDeferred = reason === undefined && step.busy !== undefined && !this.#isAtLastStep && !isSame;
     if (!isDeferred) {
       // A client that is still at work can yet throw the exception of an error that it has got.
@@ -117,7 +118,7 @@ export class Judge {
         ? { number, step, outcome: this.#latest, status: isUnneeded ? 'unneeded' : 'same' }
         : {
             number,
-            step: { ...step, outcome: expected },
+            step: { ...step, outcome: expected, ...(isMerged && { hasEarlierRecords: true }) },
             outcome,
             ...this.#explain(number, expected, outcome, reason),
           },

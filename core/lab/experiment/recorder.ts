@@ -238,6 +238,7 @@ export class Recorder {
     const step = this.#createStep(action, dateTopics(cluster, listTopicNames(action, actors)));
     const launched = findLaunched(action, actors[0]?.settings);
     if (launched) step.numbering = processes.recordNumbers.describe(launched);
+    if (action.call === 'producers.send' && actors[0]?.hasPendingRecords) step.hasEarlierRecords = true;
     this.#followAutoSend(action, processIds);
     this.#skipping = /skipToTimeout|expireSession/.test(action.call) ? processIds : [];
     // Only a client of an earlier visit or of a log snapshot has no step, and those are stopped.

@@ -184,6 +184,10 @@ export class LabProcess implements ProcessListener {
       (this.#reportedState?.state.endsWith('_TRANSACTION') ?? false)
     );
   }
+  /** True while records that it has sent await their results. */
+  get hasPendingRecords(): boolean {
+    return this.#pendingRecords > 0;
+  }
   /** True from the start of `killInTransaction` until the process has exited. */
   get isHalting(): boolean {
     return this.#isHalting;

@@ -1,11 +1,12 @@
 /** The user did not wait for a retry, and the speaker who runs the experiment again does. */
 import { expect, test } from 'vitest';
+import { describeStep } from '#core/lab-api/experiment/describe-steps.ts';
 import type { SettingChange } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
 import { formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
-import { A, B, findFirst, startShop } from '../../../../support/lab/shop-lab.ts';
+import { A, B, findFirst, readSteps, startShop } from '../../../../support/lab/shop-lab.ts';
 import type { StepLab } from '../../../../support/lab/step-lab.ts';
 
 const IDEMPOTENT = {
@@ -109,4 +110,24 @@ test('attributes an error to its setting once the interrupted work has ended', a
   await lab.press('producers.send', A);
   const view = await playSlowly(lab, { ...A, key: 'max.request.size', value: '700' }, 0);
   expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+});
+
+test('does not name an earlier send’s records in the title of a step', async () => {
+  const lab = await startRetry('loseRequest', AT_LEAST_ONCE);
+  for (const durationMs of [9_000, 0]) {
+    await lab.press('producers.send', A);
+    await lab.think(durationMs);
+  }
+  const titles = readSteps(lab).map((step) => describeStep(step, 'en'));
+  expect(titles.slice(-3)).toEqual(['A sends', 'A sends', 'A sends ORD-1003']);
+});
+
+test('does not name them when the outcomes of two steps are compared together', async () => {
+  const lab = await startShop(AT_LEAST_ONCE);
+  await lab.press('producers.start', { ...DEFAULT_SETTINGS, ...IDEMPOTENT, topic: 'shop.refunds' });
+  await lab.press('faults.add', { match: { api: 'Produce' }, action: { kind: 'loseRequest' } });
+  for (const client of [B, A, A]) await lab.press('producers.send', client);
+  await lab.think(9_000);
+  const view = await playSlowly(lab, { ...A, key: 'max.request.size', value: '100' }, 0);
+  expect(describeStep(findFirst(view)?.step ?? expect.fail(formatPlayed(view)), 'en')).toBe('A sends');
 });
