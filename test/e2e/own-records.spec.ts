@@ -295,6 +295,10 @@ test('an edit with a mistake outlasts a reload and another lab, but not its prod
   await a.nextRecord.click();
   await expect(text).toHaveValue(unfinished);
 
+  await text.press('Escape');
+  for (const name of ['Edit topic', 'Delete topic…']) await ui.button(name).click();
+  await expect(page.getByRole('dialog')).toContainText('has a mistake');
+  await page.keyboard.press('Escape');
   await ui.button('Start afresh').click();
   await pressAndReload('Delete and start afresh');
   await ui.openSandbox();

@@ -242,6 +242,12 @@ export class SandboxStore {
     return this.recordsEditor?.isRejected || this.keptEdits.hasMistake(scope, this.recordsEditor);
   }
 
+  /** Like `hasRejectedEdit`, for one producer. */
+  hasRejectedEditOf(processId: string): boolean {
+    if (this.recordsEditor?.processId === processId) return this.recordsEditor.isRejected;
+    return Boolean(this.keptEdits.find(processId)?.draft?.rejected.length);
+  }
+
   /** Closes the editor, and returns the IDs of the producers whose records the user has edited. */
   async listEditedIds(): Promise<readonly string[]> {
     this.closeRecords();

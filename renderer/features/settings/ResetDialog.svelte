@@ -5,6 +5,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
+  import DiscardedEdit from '../sandbox/records/DiscardedEdit.svelte';
   import DiskUsage from './DiskUsage.svelte';
 
   const labWindow = useLabWindow();
@@ -42,6 +43,7 @@
     {#if !session.isRemote}
       <label><input type="checkbox" bind:checked={includeProgress}>{text.t('reset.progress')}</label>
     {/if}
+    <DiscardedEdit />
     <DiskUsage />
     <p>{text.t('reset.kept')}</p>
   </div>

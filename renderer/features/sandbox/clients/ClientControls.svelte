@@ -187,10 +187,7 @@
   {#if process && hasAllButtons}
     <div class="row lifecycle">{@render lifecycle()}</div>
   {/if}
-  {#if hasAllButtons &&
-    !isEditing &&
-    !cursor.isPast &&
-    sandbox.keptEdits.find(client.id)?.draft?.rejected.length}
+  {#if hasAllButtons && !isEditing && !cursor.isPast && sandbox.hasRejectedEditOf(client.id)}
     <p class="error">{t('compose.hasDraft')}</p>
   {/if}
   {#if isOpen}

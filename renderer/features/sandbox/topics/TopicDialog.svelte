@@ -15,6 +15,7 @@
   import TextField from '../../../ui/controls/TextField.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
   import { parseInteger } from '../parse-fields.ts';
+  import DiscardedEdit from '../records/DiscardedEdit.svelte';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ForeignRecordsDialog from './ForeignRecordsDialog.svelte';
   import LogConfigFields from './LogConfigFields.svelte';
@@ -59,11 +60,12 @@
       : undefined,
   );
   const isNameValid = $derived(TOPIC_NAME.test(name));
-  const clients = $derived(
+  const clientIds = $derived(
     labStore.sandboxProcesses
       .filter(({ role, settings }) => role !== 'consumer' && settings.topic === name)
-      .map(({ id }) => toProcessLabel(id)),
+      .map(({ id }) => id),
   );
+  const clients = $derived(clientIds.map((id) => toProcessLabel(id)));
   const guests = $derived(
     labStore.sandboxProcesses
       .filter(({ state, settings }) => state !== 'dead' && settings.topic !== name)
@@ -168,6 +170,7 @@
           {text.t('topic.delete.recorded', { isCopy: String(Boolean(session.lab?.snapshotCopy)) })}
         </p>
       {/if}
+      <DiscardedEdit processIds={clientIds} />
     {:else if savedConfigs}
       <LogConfigFields
         saved={savedConfigs}
