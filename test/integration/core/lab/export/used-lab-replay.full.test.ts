@@ -78,6 +78,7 @@ test('keeps the faults that precede the retained events, also when the snapshot 
   const driver = await startUsedLab({ transactions: 50 });
   await driver.user.killAndRestart('B');
   const fromMs = driver.sim.lab.clock.nowMs() + 1;
+  await driver.sim.settle(sleep(driver.sim.lab.clock, 2));
   await driver.user.commitRoutinely('B', 50);
   const successor = await driver.user.fence('B');
   const { seq } = driver.sim.lab.bus;

@@ -89,6 +89,8 @@ it('expires the session of a paused processor before the transaction timeout tha
     output: { topic: 'invoices', transactionalId: 'billing' },
   });
   await lab.expectStatuses('running', 'inTransaction');
+  // A simulated pause does not stop a poll that is under way, which would join the group again.
+  await lab.sim.waitFor(async () => expect(lab.sim.lab.recorder.findBusy()).toBeUndefined());
   await lab.call('producers.pause', { process: 'B' });
   await lab.call('transactions.skipToTimeout', { transactionalId: 'billing' });
   const { groups, skippedMs } = await lab.read();
