@@ -77,9 +77,9 @@ test('keeps the faults that precede the retained events, also when the snapshot 
 }, async () => {
   const driver = await startUsedLab({ transactions: 50 });
   await driver.user.killAndRestart('B');
+  await driver.user.commitRoutinely('B', 50);
   const fromMs = driver.sim.lab.clock.nowMs() + 1;
   await driver.sim.settle(sleep(driver.sim.lab.clock, 2));
-  await driver.user.commitRoutinely('B', 50);
   const successor = await driver.user.fence('B');
   const { seq } = driver.sim.lab.bus;
   while (driver.sim.lab.history.first <= seq) await driver.user.commitRoutinely(successor, 50);
