@@ -48,8 +48,13 @@ function deriveParams(
     case 'producers.send': {
       // Only the outcome names the records, so those that no broker stored during the step stay unnamed.
       const [row, ...others] = step.outcome.records.filter(({ process }) => process === step.input.process);
-      const isNamed = row !== undefined && others.length === 0 && row.count > 0 && !row.isUncounted;
-      return isNamed && !step.hasEarlierRecords
+      const isNamed =
+        row !== undefined &&
+        others.length === 0 &&
+        row.count > 0 &&
+        !row.isUncounted &&
+        !step.hasEarlierRecords;
+      return isNamed
         ? { count: row.count, records: nameRecords(isShifted ? { ...row, labels: [] } : row, language) }
         : { count: 0 };
     }

@@ -43,8 +43,8 @@ export class Races {
   #waiting: readonly string[] = [];
   #queued: readonly string[] = [];
   readonly #paused = new Set<string>();
-  /** The latest step and those before it. */
-  readonly #steps: ExperimentStep[] = [];
+  /** The latest step's index in the plan. */
+  #index = -1;
 
   constructor(plan: RerunPlan) {
     this.#plan = plan;
@@ -54,6 +54,7 @@ export class Races {
 
   /** Moves on to a step, at whose end the `busy` clients are at work in this run. */
   follow(step: ExperimentStep, busy: readonly string[]): void {
+    this.#index++;
     const actors = listActors(step);
     const unfinished = [...this.#working, ...this.#waiting, ...this.#paused];
     const interrupted = [
@@ -66,7 +67,7 @@ export class Races {
     this.#working = step.busy?.filter((letter) => working.includes(letter)) ?? [];
     this.#starting = [...this.#starting, ...launched].filter((letter) => this.#working.includes(letter));
     // The end of the recording cuts all work short.
-    const isLast = this.#steps.push(step) === this.#plan.steps.length;
+    const isLast = this.#index === this.#plan.steps.length - 1;
     this.#interrupted = [...new Set([...interrupted, ...(isLast ? this.#working : [])])];
     const queued =
       step.call === 'producers.send' ? actors.filter((each) => this.#waiting.includes(each)) : [];
@@ -80,7 +81,8 @@ export class Races {
   /** Returns true if a race can explain how two outcomes of the latest step differ. */
   canExplain(expected: Outcome, observed: Outcome): boolean {
     // The number of retries depends on when the next step begins.
-    if (this.#steps.at(-2)?.busy !== undefined && differsOnlyInCounts(expected, observed)) return true;
+    const beganEarly = this.#plan.steps[this.#index - 1]?.step.busy !== undefined;
+    if (beganEarly && differsOnlyInCounts(expected, observed)) return true;
     if (isSameOutcome(expected, observed) || this.#isPurposeOfChange(expected, observed)) return false;
     if (this.#canRegroup && expected.errors.length > 0 && hasSameErrors(expected, observed)) return true;
     const affected = [...this.#interrupted, ...this.#consumers];
@@ -91,7 +93,8 @@ export class Races {
 
   /** True if a fault can meet a request with other records, because a client learns of new leaders only when its metadata expires. */
   get #canRegroup(): boolean {
-    const has = (pattern: RegExp) => this.#steps.some(({ call }) => pattern.test(call));
+    const played = this.#plan.steps.slice(0, this.#index + 1);
+    const has = (pattern: RegExp) => played.some(({ step }) => pattern.test(step.call));
     return this.#plan.experiment.brokerCount > 1 && has(/^broker\.(stop|crash)$/) && has(/^faults\.add$/);
   }
 

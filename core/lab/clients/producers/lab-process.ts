@@ -163,13 +163,12 @@ export class LabProcess implements ProcessListener {
     return (
       this.#state === 'running' &&
       !this.#isWaiting &&
-      (this.#pending.size > 0 || this.#pendingRecords > 0 || isAutomatic)
+      (this.#pending.size > 0 || this.hasPendingRecords || isAutomatic)
     );
   }
   /** True while it has work that ends without the user: its start, a pause or resume, a call, unacknowledged records, or a poll's records or commit. */
   get isBusy(): boolean {
-    const hasWork =
-      this.#pending.size > 0 || this.#pendingRecords > 0 || this.#isMemberBusy || this.#isHalting;
+    const hasWork = this.#pending.size > 0 || this.hasPendingRecords || this.#isMemberBusy || this.#isHalting;
     const isPausing = this.#pausedAtMs !== undefined && this.#state !== 'paused' && this.#state !== 'dead';
     return (
       isPausing ||
@@ -179,9 +178,7 @@ export class LabProcess implements ProcessListener {
   /** True while it is busy, or has unacknowledged records or a transaction that has not ended. */
   get isSending(): boolean {
     return (
-      this.isBusy ||
-      this.#pendingRecords > 0 ||
-      (this.#reportedState?.state.endsWith('_TRANSACTION') ?? false)
+      this.isBusy || this.hasPendingRecords || (this.#reportedState?.state.endsWith('_TRANSACTION') ?? false)
     );
   }
   /** True while records that it has sent await their results. */

@@ -4,6 +4,7 @@ import type { MomentView } from '#core/lab-api/views/moment-views.ts';
 import { isInspectTab } from '../../../app/areas.ts';
 import { LiveView, loadViews } from '../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { withSessionStorage } from '../../../app/session-storage.ts';
 import type { Bookmark } from '../../course/course-store.svelte.ts';
 import type { CallLab, SandboxAction } from '../next/sandbox-action.ts';
 import type { RerunStore } from '../rerun/bar/rerun-store.svelte.ts';
@@ -220,11 +221,7 @@ export class RecipeStore {
 
   #remember(run: RecipeRun, isOpen: boolean): void {
     this.#latest = run;
-    try {
-      sessionStorage.setItem(LATEST_KEY, JSON.stringify({ run, isOpen }));
-    } catch {
-      // The browser has disabled storage.
-    }
+    withSessionStorage((storage) => storage.setItem(LATEST_KEY, JSON.stringify({ run, isOpen })));
   }
 
   #show({ tab, expandsCard }: Recipe): void {
@@ -274,14 +271,12 @@ export class RecipeStore {
 }
 
 function takeStored<Key extends keyof Stored>(key: Key): Partial<Stored[Key]> {
-  try {
-    const stored = sessionStorage.getItem(key);
-    sessionStorage.removeItem(key);
+  const taken = withSessionStorage((storage): Partial<Stored[Key]> => {
+    const stored = storage.getItem(key);
+    storage.removeItem(key);
     return JSON.parse(stored ?? '{}');
-  } catch {
-    // The browser has disabled storage.
-    return {};
-  }
+  });
+  return taken ?? {};
 }
 
 /** Gets and sets the `RecipeStore` in the Svelte context. */

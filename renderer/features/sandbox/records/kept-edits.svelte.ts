@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { isInstanceOf } from '#core/lab-api/instances.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { withSessionStorage } from '../../../app/session-storage.ts';
 import type { RecordsEditor } from './records-editor.svelte.ts';
 
 /** Begins the sessionStorage key of each edit, so that one which exceeds the quota does not affect the others. */
@@ -19,7 +20,7 @@ export class KeptEdits {
 
   constructor(labWindow: LabWindow) {
     this.#labWindow = labWindow;
-    useStorage((storage) => {
+    withSessionStorage((storage) => {
       for (const [key, text] of Object.entries(storage))
         if (key.startsWith(KEY_PREFIX)) this.#edits.set(key, JSON.parse(text));
     });
@@ -51,7 +52,7 @@ export class KeptEdits {
     if (earlier) this.#forget(earlier);
     const edit = { lab: this.#lab, processId, draft, pattern };
     this.#edits.set(toKey(edit), edit);
-    useStorage((storage) => storage.setItem(toKey(edit), JSON.stringify(edit)));
+    withSessionStorage((storage) => storage.setItem(toKey(edit), JSON.stringify(edit)));
   }
 
   /** Forgets the edits of the producers and the labs that no longer exist. */
@@ -78,18 +79,10 @@ export class KeptEdits {
 
   #forget(edit: KeptEdit): void {
     this.#edits.delete(toKey(edit));
-    useStorage((storage) => storage.removeItem(toKey(edit)));
+    withSessionStorage((storage) => storage.removeItem(toKey(edit)));
   }
 }
 
 function toKey({ lab, processId }: KeptEdit): string {
   return `${KEY_PREFIX}${lab} ${processId}`;
-}
-
-function useStorage(use: (storage: Storage) => void): void {
-  try {
-    use(sessionStorage);
-  } catch {
-    // sessionStorage is disabled or full. The edit then lasts until the page reloads.
-  }
 }
