@@ -10,6 +10,7 @@ import { Epochs } from './handlers/epochs.ts';
 import { ExternalClients } from './handlers/external-clients.ts';
 import { Faults } from './handlers/faults.ts';
 import { Gaps } from './handlers/gaps.ts';
+import { KeyPlacements } from './handlers/key-placements.ts';
 import { LogChanges } from './handlers/log-changes.ts';
 import { Partitions } from './handlers/partitions.ts';
 import { Processes } from './handlers/processes.ts';
@@ -50,6 +51,7 @@ export class History {
   readonly responses: ProducerResponses;
   readonly transactions: Transactions;
   readonly partitions: Partitions;
+  readonly keys: KeyPlacements;
   readonly rejections: Rejections;
   readonly brokers: Brokers;
   readonly cluster: ClusterState;
@@ -83,6 +85,7 @@ export class History {
     this.cluster = new ClusterState(this.producerIds);
     this.transactions = new Transactions(add, this.requests, this.clients, this.producerIds, this.cluster);
     this.partitions = new Partitions(add, this.requests, this.transactions);
+    this.keys = new KeyPlacements(this.partitions, this.cluster);
     this.rejections = new Rejections(add, this);
     this.brokers = new Brokers(add);
     this.externalClients = new ExternalClients(
@@ -105,6 +108,7 @@ export class History {
       this.responses,
       this.transactions,
       this.partitions,
+      this.keys,
       this.rejections,
       this.brokers,
       this.cluster,

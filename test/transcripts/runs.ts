@@ -34,6 +34,10 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `${OPEN}, A pause, A startSecondInstance, A resume, A send, A abort, B send, B commit, B startSecondInstance, B send`,
   },
   'zombie-tv1': { actions: `TV1, ${OPEN}, A commit, A send, A startSecondInstance, A commit` },
+  'moved-keys': {
+    actions: `topic 3, producer, A send alice, A send bob, A send dave, grow 4, wait 11, A send alice, A send bob, A send dave,
+      producer partitioner.class=RoundRobinPartitioner, B send erin, B send erin`,
+  },
   'two-topics': { actions: IN_TWO_TOPICS },
   'two-topics-tv1': {
     actions: `TV1, ${IN_TWO_TOPICS}, C step, C sendNext, ${deliver(4)}, C commit, ${deliver(3)}`,

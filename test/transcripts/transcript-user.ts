@@ -79,6 +79,7 @@ export class TranscriptUser {
         partitions: Number(partitions),
         ...(minIsr && { replication: { replicationFactor: 3, minIsr: Number(minIsr) } }),
       }),
+    grow: ([partitions]) => this.#call('topics.grow', { topic, partitions: Number(partitions) }),
     configure: (_, configs) => this.#call('topics.configure', { topic, configs, isConfirmed: true }),
     roll: () => this.#call('topics.rollSegment', FIRST_PARTITION),
     clean: () => this.#call('topics.cleanLog', FIRST_PARTITION),

@@ -5,7 +5,7 @@ export const MOMENT_NAMES = [
   ...['process', 'ready', 'autoSend', 'connection', 'rebalance', 'offsetsCommitted'],
   ...['joining', 'returned'],
   ...['readyToBegin', 'restarted', 'zombie', 'replaced', 'renewed'],
-  'buffered',
+  ...['buffered', 'keyMoved'],
   ...['stored', 'storedLate', 'retried', 'duplicated', 'deduplicated', 'reprocessing', 'outputDuplicated'],
   ...['fault', 'ackLost', 'requestLost', 'recordsLost', 'lostInFailover', 'sequenceReused'],
   ...['rejected', 'fenced', 'groupFenced', 'sendFailed'],

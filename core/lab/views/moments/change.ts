@@ -12,6 +12,9 @@ import type { MomentName, NarrationValues } from '#core/lab-api/views/moment-vie
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { InputReads } from './input-reads.ts';
 
+/** A client's writes are one moment while they follow each other within this time, as the requests of one Send do. */
+const WRITE_GAP_MS_MAX = 250;
+
 /**
  * The claim of a moment to the live headline; see `Headlines`.
  * - `fault`: something failed, was lost or was fenced.
@@ -44,6 +47,10 @@ export interface Change {
   readonly awaits?: Request;
   /** The number of records of the writes that a `stored` change stands for. */
   readonly recordCount?: number;
+  /** The record key that it is about. Only the headline names it, because an export stores `values` without redaction. */
+  readonly recordKey?: string | undefined;
+  /** True for a write to another topic after a `keyMoved` change of the same Send, which keeps the headline. */
+  readonly followsMove?: boolean;
   /** True for a write or a commit that went as usual. A story summarises long stretches of these. */
   readonly isRoutine?: boolean;
   /** The position of the request, or of the first attempt of its batch, from which the result can be explained. */
@@ -108,6 +115,12 @@ export function isUnattended({ history, at }: Position, processId: string | null
   const found = history.processes.find(processId, at);
   if (found?.change?.state !== 'running') return false;
   return found.settings.transactionsPerSecond > 0 || found.settings.consumer?.commitMode === 'auto';
+}
+
+/** Returns true if a write of a client directly follows another, which is the latest change. */
+export function isSameSend({ last, sinceLastMs }: Context, processId: string | null): boolean {
+  const isWrite = last?.name === 'stored' || last?.name === 'keyMoved';
+  return isWrite && last.processId === processId && sinceLastMs < WRITE_GAP_MS_MAX;
 }
 
 /** Returns the values that name the position of a batch. */

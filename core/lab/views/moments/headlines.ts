@@ -64,7 +64,8 @@ export class Headlines {
     moment: Change & MomentText & { readonly weight: Weight; readonly startSeq: Seq },
     { seq, atMs }: Stamp,
   ): void {
-    const { name, values, weight, startSeq, processId = null, isTimed = false } = moment;
+    const { name, recordKey, weight, startSeq, processId = null, isTimed = false } = moment;
+    const values = recordKey === undefined ? moment.values : { ...moment.values, key: recordKey };
     const headline = { name, values, startSeq, processId, topic: moment.partition?.topic ?? null };
     const added = { headline, weight, isTimed, series: `${name} ${processId}`, fromMs: atMs };
     const pauseMs = Math.abs(atMs - (this.#seriesMs.get(added.series) ?? -Infinity));

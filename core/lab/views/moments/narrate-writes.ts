@@ -21,15 +21,15 @@ import { countRecords, toConfidence } from '../write-views.ts';
 import {
   type Change,
   type Context,
+  isSameSend,
   isUnattended,
   locate,
   nameTopics,
   type Position,
   type Weight,
 } from './change.ts';
+import { narrateKeyMove } from './narrate-keys.ts';
 
-/** A client's writes are one moment while they follow each other within this time, as the requests of one Send do. */
-const WRITE_GAP_MS_MAX = 250;
 /** After these, an ordinary retry is the result that the user waits for. */
 const RETRY_CAUSES: readonly (MomentName | undefined)[] = [
   'requestLost',
@@ -52,6 +52,7 @@ type StoredBatch = TopicPartition & { readonly baseOffset: number; readonly reco
  * | arrived after its sender had closed the connection | storedLate                      |
  * | is a processor's second output for the same input  | reprocessing, outputDuplicated  |
  * | is a retry                                         | retried                         |
+ * | has a key that was in another partition            | keyMoved                        |
  * | any other                                          | stored                          |
  */
 export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Change | undefined {
@@ -60,7 +61,10 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
   const { request } = attempt;
   const { processId, clientId } = request;
   // A card and its faults are matched by client.id. The lab's own clients always have one.
-  if (processId === null) return clientId ? undefined : narrateStored({ ...append, processId }, context);
+  if (processId === null) {
+    const stored = narrateStored({ ...append, processId }, context);
+    return clientId ? undefined : (narrateKeyMove(copy, stored, context) ?? stored);
+  }
   const base = { ...describeRequest(request, attempt), values: locate(append) };
   const duplicate = findDuplicate(copy, context.at);
   if (duplicate !== null) {
@@ -95,6 +99,8 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
   }
   if (reads === undefined) {
     const stored = narrateStored({ ...append, processId }, context);
+    const moved = narrateKeyMove(copy, stored, context);
+    if (moved) return moved;
     const values = { ...stored.values, ...nameTopics(context, copy.transaction) };
     return { ...base, ...stored, values, isProgress: append.isTransactional };
   }
@@ -155,12 +161,14 @@ export function narrateBuffering(
 /** Narrates an ordinary write, together with those that directly precede it. `processId` is null for a producer without a client.id. */
 export function narrateStored(
   batch: StoredBatch & { readonly processId: string | null },
-  { history, at, last, sinceLastMs }: Context,
+  context: Context,
 ): Change {
+  const { history, at, last } = context;
   const { processId, topic, partition, recordCount } = batch;
-  const isSameWriter =
-    last?.name === 'stored' && last.processId === processId && last.partition?.topic === topic;
-  const continued = isSameWriter && sinceLastMs < WRITE_GAP_MS_MAX ? last : undefined;
+  const previous = isSameSend(context, processId) ? last : undefined;
+  const continued = previous?.name === 'stored' && previous.partition?.topic === topic ? previous : undefined;
+  const followsMove =
+    !isUnattended(context, processId) && (previous?.name === 'keyMoved' || previous?.followsMove === true);
   const count = (continued?.recordCount ?? 0) + recordCount;
   return {
     name: 'stored',
@@ -171,10 +179,11 @@ export function narrateStored(
     key: continued?.key ?? at,
     isRoutine: true,
     // A processor writes whenever it has input, also if the user commits for it.
-    weight:
-      processId !== null && history.processes.find(processId, at)?.settings.consumer
-        ? weighUnrequested(processId, { history, at })
-        : undefined,
+    ...(processId !== null &&
+      history.processes.find(processId, at)?.settings.consumer && {
+        weight: weighUnrequested(processId, context),
+      }),
+    ...(followsMove && { followsMove, weight: 'background' }),
   };
 }
 

@@ -62,6 +62,10 @@ export const momentsEn = {
   // `count` covers only the latest burst of writes. Shown as a number, it would read as the producer's total.
   'moment.stored': 'The broker stored {count, plural, one {a new record} other {new records}} from {client}.',
   'moment.stored.detail': 'The latest batch starts at offset {offset} of {partition}.',
+  'moment.keyMoved':
+    '{hasKey, select, true {The key “{key}”} other {A key}} moved from {fromPartition} to {partition}{movedCount, plural, one {} other {, and other records changed partition too}}.',
+  'moment.keyMoved.detail':
+    '{cause, select, count {The partition count went from {fromCount} to {toCount}, so hash(key) % count changed.} staleCount {{Client}’s metadata still has a partition count of {toCount} instead of {fromCount}, so hash(key) % count differs.} explicit {The {record, select, earlier {earlier} other {new}} record named its partition, so its key was not hashed.} roundRobin {The {record, select, earlier {earlier} other {new}} record was assigned by round robin, which ignores keys.} ignoresKeys {The {record, select, earlier {earlier} other {new}} record was assigned by a sticky partitioner that ignores keys.} grown {The topic has grown from {fromCount} to {toCount} partitions since the key first went to {fromPartition}.} otherClient {The earlier record came from another client.id.} other {The request does not show how {client} chose the partition.}} Earlier records stay where they are, so a consumer can read this key out of order.',
   'moment.noClientId': 'Set a client.id in the program to give it a card, from which you can inject faults.',
   'moment.buffered':
     '{count, plural, one {# record waits} other {# records wait}} in {client}’s batch for {partition}.',

@@ -1,6 +1,8 @@
 /** Words moments and conditions, for the sandbox's headline, the slider, the presenter view and both exports. */
+import { formatContent } from '#core/format/record-content.ts';
 import type { Condition, MomentText, NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+import { COLUMNS, fitText } from '../../../drawings/labels/labels.ts';
 import { formatZonedTime } from '../../../i18n/format-units.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
 
@@ -10,6 +12,8 @@ export interface TextPart {
   readonly target?: 'client' | 'broker';
 }
 
+/** A key of this many characters leaves the headline on one line. */
+const KEY_COLUMNS_MAX = 24;
 const PHRASE = /(⟪.*?⟫|⟦.*?⟧)/;
 /** The values that add a sentence of their own to the headline of any moment, and to its explanation. */
 const HEADLINE_ADDITIONS = ['unreplicated', 'lostCount'] as const;
@@ -72,13 +76,15 @@ export function formatCondition({ name, values }: Condition, t: Translate): stri
 }
 
 function toParams(values: NarrationValues, t: Translate): NarrationValues {
-  const { errorCode, deleteHorizonMs } = values;
+  const { errorCode, deleteHorizonMs, key } = values;
   return {
     ...values,
     ...('client' in values && nameClients(values, t)),
     ...('isInputOmitted' in values && { topic: t('moment.omittedInput') }),
     ...('call' in values && { call: t('moment.call', values) }),
     ...('api' in values && { request: t('moment.request', values), response: t('moment.response', values) }),
+    hasKey: String(key !== undefined),
+    ...(key !== undefined && { key: fitText(formatContent(String(key)), KEY_COLUMNS_MAX, COLUMNS) }),
     ...(typeof deleteHorizonMs === 'number' && { horizon: formatZonedTime(deleteHorizonMs) }),
     ...(typeof errorCode === 'number' && { error: formatErrorLabel(errorCode) }),
   };

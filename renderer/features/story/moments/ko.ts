@@ -60,6 +60,10 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
 
   'moment.stored': '브로커가 {client}의 새 {count, plural, =1 {레코드를} other {레코드들을}} 저장했습니다.',
   'moment.stored.detail': '가장 최근 배치는 {partition}의 오프셋 {offset}부터 저장되었습니다.',
+  'moment.keyMoved':
+    '{hasKey, select, true {“{key}” 키} other {한 키}}의 파티션이 바뀌었습니다({fromPartition} → {partition}).{movedCount, plural, =1 {} other { 다른 레코드에서도 바뀌었습니다.}}',
+  'moment.keyMoved.detail':
+    '{cause, select, count {파티션 수가 {fromCount}개에서 {toCount}개로 늘어 hash(키) % 파티션 수의 값이 달라졌습니다.} staleCount {{client}의 메타데이터에는 파티션이 아직 {fromCount}개가 아닌 {toCount}개여서 hash(키) % 파티션 수의 값이 다릅니다.} explicit {{record, select, earlier {이전} other {새}} 레코드는 파티션을 직접 지정했기 때문에 키를 해시하지 않았습니다.} roundRobin {{record, select, earlier {이전} other {새}} 레코드의 파티션은 키를 무시하는 라운드 로빈으로 정했습니다.} ignoresKeys {{record, select, earlier {이전} other {새}} 레코드의 파티션은 키를 무시하는 스티키 파티셔너가 정했습니다.} grown {이 키가 {fromPartition}에 처음 저장된 뒤 파티션이 {fromCount}개에서 {toCount}개로 늘었습니다.} otherClient {이전 레코드는 다른 client.id가 보냈습니다.} other {요청만으로는 프로듀서가 파티션을 어떻게 골랐는지 알 수 없습니다.}} 이전 레코드는 원래 파티션에 남으므로 컨슈머가 이 키의 레코드를 보낸 순서와 다르게 읽을 수 있습니다.',
   'moment.noClientId':
     '프로그램에 client.id를 설정하면 카드가 생기고, 그 카드에서 장애를 주입할 수 있습니다.',
   'moment.buffered': '{client}의 {partition} 배치에서 레코드 {count, number}개가 기다립니다.',
