@@ -39,6 +39,7 @@ export const RUNS: { readonly [name: string]: Run } = {
       producer partitioner.class=RoundRobinPartitioner, B send erin, B send erin`,
   },
   'two-topics': { actions: IN_TWO_TOPICS },
+  'two-topics-plain': { actions: 'producer, A list orders+audit, A sendNext, A sendNext' },
   'two-topics-tv1': {
     actions: `TV1, ${IN_TWO_TOPICS}, C step, C sendNext, ${deliver(4)}, C commit, ${deliver(3)}`,
   },

@@ -31,12 +31,12 @@ export const CONDITION_NAMES = [
 /** The recorded values that fill the placeholders of a message. */
 export type NarrationValues = { readonly [name: string]: string | number };
 
-/** Returns a moment's values without the topics of its transaction, unless both of those that it names are included. */
+/** Returns a moment's values without the topics of its transaction or Send, unless both of those that it names are included. */
 export function omitTransactionTopics(
   values: NarrationValues,
   includesTopic: (topic: string) => boolean,
 ): NarrationValues {
-  const { firstTopic, secondTopic, topicCount, ...others } = values;
+  const { firstTopic, secondTopic, topicCount, sendCount, ...others } = values;
   return [firstTopic, secondTopic].every((topic) => topic === undefined || includesTopic(String(topic)))
     ? values
     : others;

@@ -15,7 +15,7 @@ import type { Entry } from '#core/history/entry.ts';
 import { isDiscarded } from '#core/history/request.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import { isBy } from '#core/history/timeline.ts';
-import type { MomentName } from '#core/lab-api/views/moment-views.ts';
+import type { MomentName, NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { countRecords, toConfidence } from '../write-views.ts';
 import {
@@ -174,7 +174,12 @@ export function narrateStored(
     name: 'stored',
     processId,
     partition: { topic, partition },
-    values: { ...locate(batch), count, ...(processId === null && { noClientId: 'true' }) },
+    values: {
+      ...locate(batch),
+      count,
+      ...countSend(previous, batch),
+      ...(processId === null && { noClientId: 'true' }),
+    },
     recordCount: count,
     key: continued?.key ?? at,
     isRoutine: true,
@@ -185,6 +190,18 @@ export function narrateStored(
       }),
     ...(followsMove && { followsMove, weight: 'background' }),
   };
+}
+
+/**
+ * Returns the values that count the records of a Send to several topics. Each topic keeps a moment of its own, because an export can
+ * exclude the others.
+ */
+function countSend(previous: Change | undefined, { topic, recordCount }: StoredBatch): NarrationValues {
+  const { firstTopic, secondTopic, sendCount } = previous?.values ?? {};
+  const other = previous?.partition?.topic ?? topic;
+  const total = Number(sendCount ?? previous?.recordCount ?? 1) + recordCount;
+  if (other !== topic) return { firstTopic: other, secondTopic: topic, sendCount: total };
+  return sendCount && firstTopic && secondTopic ? { firstTopic, secondTopic, sendCount: total } : {};
 }
 
 /** Returns `background` for a write that a lab client makes by itself, unless the user has delivered it. */

@@ -76,13 +76,14 @@ export function formatCondition({ name, values }: Condition, t: Translate): stri
 }
 
 function toParams(values: NarrationValues, t: Translate): NarrationValues {
-  const { errorCode, deleteHorizonMs, key } = values;
+  const { errorCode, deleteHorizonMs, key, sendCount } = values;
   return {
     ...values,
     ...('client' in values && nameClients(values, t)),
     ...('isInputOmitted' in values && { topic: t('moment.omittedInput') }),
     ...('call' in values && { call: t('moment.call', values) }),
     ...('api' in values && { request: t('moment.request', values), response: t('moment.response', values) }),
+    ...(sendCount !== undefined && { count: sendCount }),
     hasKey: String(key !== undefined),
     ...(key !== undefined && { key: fitText(formatContent(String(key)), KEY_COLUMNS_MAX, COLUMNS) }),
     ...(typeof deleteHorizonMs === 'number' && { horizon: formatZonedTime(deleteHorizonMs) }),

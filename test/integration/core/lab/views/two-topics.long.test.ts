@@ -6,6 +6,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import { createBaseline } from '#core/history/baseline.ts';
 import { History } from '#core/history/history.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { toHeadline } from '../../../../support/headline.ts';
 import { attachPrograms } from '../../../../support/lab/external-programs.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
@@ -55,6 +56,18 @@ it.each(['TV1', 'wait 0'])('draws both topics at every end of a transaction, aft
     expect(JSON.stringify(scene)).toContain(`"name":"${OWN_NAME}","hasOwnName":true`);
   }
   await driver.expectSameWhenReopened();
+});
+
+it('reports one Send to two topics as several records, unless an export has only one of the topics', async () => {
+  const { driver, perform, addProducer } = await start();
+  await addProducer('shop');
+  await perform('A sendNext');
+  const readLast = async (source?: ReplayLab['live']) =>
+    (await driver.read(source)).steps.at(-1)?.en.headline;
+  const single = toHeadline('stored', { count: 1 });
+  expect(await readLast()).not.toBe(single);
+  for (const topic of TOPICS)
+    expect(await readLast(await driver.open(await driver.export({ topics: [topic] })))).toBe(single);
 });
 
 it('gives each topic its own queues of batches', async () => {
