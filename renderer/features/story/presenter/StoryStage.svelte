@@ -66,9 +66,11 @@
     else void store.showPrevious();
   }
 
-  function listTopics(process: ProcessView | undefined): readonly string[] {
-    const topics = process
-      ? [process.settings.consumer?.topic, ...process.outputTopics]
+  /** Returns the topics of the headline's client and of the one that acts next. The first slide has those of the whole set-up. */
+  function listTopics(named: ProcessView | undefined): readonly string[] {
+    const others = rerun.lastNumber === 0 ? labWindow.labStore.sandboxProcesses : [sandbox.process];
+    const topics = named
+      ? [named, ...others].flatMap((each) => [each?.settings.consumer?.topic, ...(each?.outputTopics ?? [])])
       : [sandbox.topic?.name];
     return [...new Set(topics.flatMap((topic) => topic ?? []))];
   }
