@@ -29,11 +29,12 @@ test('the slides of an experiment have the clients of its set-up, and then the o
   await expect(ui.status).toContainText('joined');
 
   await presenter.open();
-  for (const name of ['Producer A', 'Producer B', 'Consumer C']) await expect.soft(findCard(name)).toBeVisible();
-  await presenter.expectLegibleSlide(14);
+  for (const name of ['Producer A', 'Producer B', 'Consumer C'])
+    await expect.soft(findCard(name)).toBeVisible();
+  await presenter.expectLegibleSlide();
   await ui.button('Play this step').click();
   await expect(presenter.main).toContainText(/Step 5 of 5\s*A sends/);
   await expect(presenter.headline).toContainText('from B');
   await expect(findCard('Producer A')).toBeVisible();
-  await presenter.expectLegibleSlide(14);
+  await presenter.expectLegibleSlide();
 });

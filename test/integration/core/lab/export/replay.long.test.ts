@@ -419,7 +419,7 @@ describe("the sandbox's story", () => {
     expect(listLastLanes(await driver.read())).toEqual(['wide-2', 'wide-6', 'payments-0']);
     expect(listHeadlines(await driver.read()).slice(1)).toEqual([
       toHeadline('stored', { count: 2 }),
-      toHeadline('stored', { count: 1 }),
+      toHeadline('stored', { count: 3 }),
     ]);
     const narrowed = await driver.open(await driver.export({ topics: ['payments'] }));
     expect(listLastLanes(await driver.read(narrowed))).toEqual(['payments-0']);

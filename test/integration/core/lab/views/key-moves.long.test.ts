@@ -33,7 +33,7 @@ async function start(actions: string) {
   };
   const listMoves = async (source?: string) =>
     (await driver.calls['story.moments']({ sinceSeq: 0, source })).value.flatMap(({ name, values }) =>
-      name === 'keyMoved' ? values : [],
+      name === 'keyMoved' ? [values] : [],
     );
   await perform(actions);
   return { driver, programs, perform, send, readHeadline, listMoves };
