@@ -55,7 +55,6 @@ test('opens a log snapshot on its replay and steps through it', { tag: '@long' }
 
   await test.step('presents the same step with the same notes', async () => {
     await ui.button('Present').click();
-    await ui.button('Details').click();
     const presenter = new PresenterPage(page);
     await expect(presenter.headline).toContainText('A is paused');
     await expect(presenter.main).toContainText('Imagine a long GC pause');

@@ -25,6 +25,8 @@
     readonly question?: string;
     /** Shown below the figure, unless the side panel needs the room. */
     readonly answers?: Snippet;
+    /** Shown below the figure, also beside the side panel. */
+    readonly notes?: Snippet;
     /** Shown above the footer, across the figure and the side panel. The header then takes less room. */
     readonly bar?: Snippet | undefined;
     readonly scene?: Scene | undefined;
@@ -47,6 +49,7 @@
     sentenceSize,
     question = '',
     answers,
+    notes,
     bar,
     scene,
     figure,
@@ -164,6 +167,7 @@
           />
         {/if}
       </div>
+      {@render notes?.()}
       {#if !isDocked}
         {@render answers?.()}
         {#if isBelow}

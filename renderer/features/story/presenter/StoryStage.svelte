@@ -138,11 +138,13 @@
   {#if store.shown.known?.is === 'unknown'}
     <KnownContent known={store.shown.known} />
   {/if}
+  {#snippet notes()}
+    <StepNotes headlineSeq={isLive ? sandbox.headline.value.moment?.startSeq : undefined} />
+  {/snippet}
   {#snippet details()}
     {#each paragraphs.filter(Boolean) as paragraph}
       <p class="prose">{paragraph}</p>
     {/each}
-    <StepNotes />
     <p class="prose faint">{t('presenter.selectHint')}</p>
   {/snippet}
 </Stage>
