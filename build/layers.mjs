@@ -33,6 +33,7 @@ export const LAYERS = {
   'core/lab': [
     ...protocolAndBelow,
     'core/challenge',
+    'core/sim',
     'core/history',
     'core/faults',
     'core/format',

@@ -15,6 +15,7 @@ export const NODE_ENTRIES = {
   watchdog: 'core/host/watchdog-process.ts',
   login: 'core/host/login-path-process.ts',
   scan: 'core/host/scan-process.ts',
+  simulation: 'core/host/simulation-process.ts',
 };
 
 /**

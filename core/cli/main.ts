@@ -180,7 +180,7 @@ function addCompare(fencepost: Command): void {
 function addRerun(fencepost: Command): void {
   fencepost
     .command('rerun')
-    .description("Run a log snapshot's experiment again, and compare the outcomes")
+    .description("Simulate a log snapshot's experiment, with or without a change, and compare the results")
     .argument('<file>', '.fence file of a sandbox run')
     .option(
       '--set <client:key=value>',
@@ -194,7 +194,7 @@ function addRerun(fencepost: Command): void {
     .option('--json', 'print one JSON object instead of text', false)
     .addHelpText(
       'after',
-      '\nExit status: 0 if the outcome is the same, 1 if it differs, 3 if the run could not be completed.',
+      '\nExit status: 0 if the outcome is the same, 1 if it differs, 3 if the run could not be completed or the answer depends on timing.',
     )
     .action(async (file: string, options: RerunArguments) => {
       const { runRerun } = await import('./rerun-command.ts');

@@ -1,24 +1,24 @@
-/** `fencepost rerun`: plays a log snapshot's experiment in an empty, temporary lab, and reports whether the outcome is the same. */
+/** `fencepost rerun`: simulates a log snapshot's experiment, without and with changes, and reports whether the result is the same. */
+import { requireNonNull } from '#core/base/assert.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { onAbort, Task } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { readArchiveText } from '#core/lab/calls/snapshot-calls.ts';
+import { readExperiment, readQuestion } from '#core/lab/experiment/plan-rerun.ts';
+import type { Answer, Question, Simulator } from '#core/lab/experiment/rerun.ts';
+import { readScript } from '#core/lab/experiment/script.ts';
 import { readRunText } from '#core/lab/export/drafts.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { describeOutcome } from '#core/lab-api/experiment/describe-outcomes.ts';
-import { describeRerun } from '#core/lab-api/experiment/describe-rerun.ts';
 import {
   describeMissing,
   describeOmission,
   describePlayed,
   describeStep,
 } from '#core/lab-api/experiment/describe-steps.ts';
-import type {
-  PlayedStep,
-  RerunOptions,
-  RerunVerdict,
-  RerunView,
-  SettingChange,
-} from '#core/lab-api/experiment/experiment-contract.ts';
+import { type Changes, EXPERIMENT_LIMITS, type SettingChange } from '#core/lab-api/experiment/experiment.ts';
+import type { PlayedStep } from '#core/lab-api/experiment/experiment-contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
@@ -46,36 +46,54 @@ export interface RerunArguments {
   readonly json: boolean;
 }
 
-const EXIT_STATUSES: { readonly [Verdict in RerunVerdict]: number } = {
+type Verdict = Answer['verdict'] | 'incomplete';
+
+const EXIT_STATUSES: { readonly [Name in Verdict]: number } = {
   same: EXIT_OK,
   differs: EXIT_FAILED,
   timing: EXIT_INCOMPLETE,
   incomplete: EXIT_INCOMPLETE,
 };
 
-/** Plays the experiment, and returns the exit status of its verdict. */
+/** Answers the question, and returns the exit status of its verdict. */
 export function runRerun(file: string, args: RerunArguments): Promise<number> {
-  const options: RerunOptions = {
+  const given: Changes = {
     settings: args.set.map(parseChange),
     transactionVersion:
       args.transactionVersion === undefined
         ? undefined
         : (Number(args.transactionVersion) as TransactionVersion),
-    unticked: [],
-    firstStop: 1,
   };
   const output = args.out === undefined ? undefined : checkRunOutput(args.out, args.force);
   const print = (line: string) => (args.json ? undefined : printLine(escapeUnprintable(line)));
   return withTemporaryLab(async (running, signal) => {
     try {
-      await start(running, file, options, signal);
-      const { view, verdict } = await play(running.lab, print, signal);
-      const { headline, body } = describeRerun(view, 'en');
-      for (const line of ['', headline, body]) print(line);
+      const { source, title, changes, question, stored } = await open(running.lab, file, given, signal);
+      if (title) print(title);
+      for (const omission of question.experiment.omissions)
+        print(`Note: ${describeOmission(omission, 'en')}`);
+      const simulate = requireNonNull(running.lab.simulate, 'a simulator');
+      const { verdict, played, ...own } = conclude(await simulate(question, signal));
+      const comparison = stored ? conclude(await simulate(stored, signal)).sentences : [];
+      const sentences = [
+        ...own.sentences,
+        ...(stored ? ['This run was saved from a comparison.'] : []),
+        ...comparison,
+      ];
+      for (const line of [...played.flatMap((step) => formatStep(step, verdict)), '', ...sentences])
+        print(line);
       if (args.json)
-        printLine(JSON.stringify({ verdict, conclusion: `${headline} ${body}`, ...toReport(view) }));
-      const saved = output && (await save(running.lab, output, signal));
-      if (saved && !args.json) printLine(`\n${saved}`);
+        printLine(
+          JSON.stringify({
+            verdict,
+            conclusion: sentences.join(' '),
+            ...toReport(question, played, verdict),
+          }),
+        );
+      if (output && verdict !== 'incomplete') {
+        const saved = await save(running, { ...changes, source }, output, signal);
+        if (!args.json) printLine(`\n${saved}`);
+      }
       return EXIT_STATUSES[verdict];
     } catch (error) {
       throw signal.aborted ? new CommandError('interrupted', EXIT_INTERRUPTED) : error;
@@ -92,59 +110,61 @@ function parseChange(text: string): SettingChange {
   return { process, key, value: value || null };
 }
 
-/** Replaces `running.lab` by the lab that plays the file's experiment. */
-async function start(
-  running: RunningLab,
-  file: string,
-  options: RerunOptions,
-  signal: AbortSignal,
-): Promise<void> {
-  const calls = createLabHandlers(running.lab);
-  const { archiveId: source } = await calls['snapshots.open'](
+/**
+ * Returns the question about a file's experiment. New changes to a changed run replace its stored ones. Without any, the question is
+ * whether that run repeats, and `stored` is the one that it answered.
+ */
+async function open(lab: Lab, file: string, given: Changes, signal: AbortSignal) {
+  const task = new Task({ clock: lab.clock, signal });
+  const { archiveId: source } = await createLabHandlers(lab)['snapshots.open'](
     { path: resolvePath(file), upload: null },
     { signal },
   );
-  const found = await calls['experiments.read']({ source }, { signal });
+  const opened = await lab.getSource({ source });
+  const found = await readExperiment(opened, task);
   if ('missing' in found) throw new CommandError(`${file}: ${describeMissing(found.missing, 'en')}`);
+  const isGiven = given.settings.length > 0 || given.transactionVersion !== undefined;
+  const { base, ...experiment } = found.experiment;
+  const changes = (!isGiven && base?.changes) || given;
   try {
-    await calls['experiments.start']({ source, ...options, discardsRun: true }, { signal });
+    const asked = await readQuestion(lab, opened, { ...changes, unticked: [] }, task);
+    const own = base && !isGiven ? await readScript(experiment, found.readList) : undefined;
+    return {
+      ...{ source, changes, title: (await readArchiveText(lab, source, task)).title },
+      question: own ? { ...own, unticked: [], changes: undefined } : asked,
+      stored: own && asked,
+    };
   } catch (error) {
-    throw error instanceof LabError && error.failure.code === 'BAD_INPUT'
+    throw isGiven && error instanceof LabError && error.failure.code === 'BAD_INPUT'
       ? new UsageError(`--set: ${error.message}`)
       : error;
   }
 }
 
-/** Performs every step, and prints each when it has ended. */
-async function play(lab: Lab, print: (line: string) => void, signal: AbortSignal) {
-  const calls = createLabHandlers(lab);
-  signal.throwIfAborted();
-  signal.addEventListener('abort', () => void calls['experiments.stop'](null));
-  let view = await calls['experiments.describe'](null);
-  if (view?.title) print(view.title);
-  for (const omission of view?.omissions ?? []) print(`Note: ${describeOmission(omission, 'en')}`);
-  const printed: PlayedStep[] = [];
-  while (view?.end === null) {
-    view = await calls['experiments.next']({ number: view.next?.number ?? view.stepCount });
-    const added = view?.played.slice(printed.length) ?? [];
-    printed.push(...added);
-    for (const line of added.flatMap(formatStep)) print(line);
-  }
-  if (!view?.end)
-    throw new CommandError(`the temporary lab did not start. ${lab.brokerFallback?.reason.text ?? ''}`);
-  const revised = view.played.find(({ status }, index) => status !== printed[index]?.status);
-  if (revised)
-    for (const line of ['Auto-sent records, compared over the whole run:', ...formatStep(revised)])
-      print(line);
-  return { view, verdict: view.end.verdict };
+function conclude(answer: Awaited<ReturnType<Simulator>>) {
+  if ('failure' in answer)
+    return {
+      verdict: 'incomplete',
+      sentences: ['The run could not be completed.', answer.failure.text],
+      played: [],
+    } as const;
+  const { verdict, played, slide } = answer;
+  const { headline, body } = slide.text.en;
+  return { verdict, played, sentences: [headline, body, slide.footnote?.en ?? ''].filter(Boolean) };
 }
 
-function formatStep(played: PlayedStep): readonly string[] {
+function toStatus({ status }: PlayedStep, verdict: Verdict): PlayedStep['status'] | 'timing' {
+  return status === 'differs' && verdict === 'timing' ? verdict : status;
+}
+
+function formatStep(played: PlayedStep, verdict: Verdict): readonly string[] {
   const { number, outcome, status } = played;
   const line = [`${String(number).padStart(3)}  ${nameStep(played)}`, describeOutcome(outcome, 'en')]
     .filter(Boolean)
     .join(': ');
-  return status === 'same' ? [line] : [line, `     [${status}] ${describePlayed(played, 'en')}`];
+  return status === 'same'
+    ? [line]
+    : [line, `     [${toStatus(played, verdict)}] ${describePlayed(played, 'en')}`];
 }
 
 /** Names the records that the step sent in this run. */
@@ -153,16 +173,16 @@ function nameStep({ step, outcome }: PlayedStep): string {
 }
 
 /** Returns the fields of `--json`, on whose names scripts depend. */
-function toReport({ changes, omissions, played }: RerunView) {
+function toReport({ changes, experiment }: Question, played: readonly PlayedStep[], verdict: Verdict) {
   return {
-    firstDifference: played.find(({ status }) => status === 'differs' || status === 'timing')?.number ?? null,
-    changes: { settings: changes.settings, transactionVersion: changes.transactionVersion },
-    notRepeated: omissions,
+    firstDifference: played.find(({ status }) => status === 'differs')?.number ?? null,
+    changes: changes ?? { settings: [], transactionVersion: null },
+    notRepeated: experiment.omissions,
     steps: played.map((each) => ({
       number: each.number,
       call: each.step.call,
       description: nameStep(each),
-      status: each.status,
+      status: toStatus(each, verdict),
       original: each.step.outcome,
       outcome: each.outcome,
       reason: each.reason?.text ?? null,
@@ -170,9 +190,25 @@ function toReport({ changes, omissions, played }: RerunView) {
   };
 }
 
-/** Exports the new run, and returns the lines that describe the file. */
-async function save(lab: Lab, { out, ...file }: RunOutput, signal: AbortSignal): Promise<string> {
+/** Plays the run with real processes, as the window does, and exports it. Returns the lines that describe the file. */
+async function save(
+  running: RunningLab,
+  options: Changes & { readonly source: string },
+  { out, ...file }: RunOutput,
+  signal: AbortSignal,
+): Promise<string> {
+  const start = { ...options, unticked: [], firstStop: EXPERIMENT_LIMITS.steps + 1, discardsRun: true };
+  await createLabHandlers(running.lab)['experiments.start'](start, { signal });
+  const { lab } = running;
+  const { rerun } = lab;
+  if (!rerun)
+    throw new CommandError(`the temporary lab did not start. ${lab.brokerFallback?.reason.text ?? ''}`);
+  onAbort(signal, () => rerun.stop());
+  await rerun.next(start.firstStop);
   const story = { ...readRunText(lab, 'sandbox', lab.demo), subject: 'sandbox' } as const;
   const input = { ...FULL_SELECTION, ...file, story, scenario: null };
-  return formatExportedFile(out, await createLabHandlers(lab)['snapshots.export'](input, { signal }));
+  const saved = formatExportedFile(out, await createLabHandlers(lab)['snapshots.export'](input, { signal }));
+  return rerun.describe().end?.isAsExpected
+    ? saved
+    : `${saved}\n  With real processes, the run went differently. Its last slide shows how.`;
 }

@@ -1,6 +1,7 @@
 import type { BatchCloseReason, PartitionRule } from '#core/events/batching.ts';
 import type { ConnectionObserver } from '#core/protocol/client-connection.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
+import type { Callback } from './producer/producer.ts';
 
 /** Identifies a producer batch. */
 export interface ProducerBatchId {
@@ -63,6 +64,10 @@ export interface BatchSentNotice extends ProducerBatchId {
   readonly producerEpoch: number;
   readonly baseSequence: number;
   readonly isTransactional: boolean;
+  /** The CRC in the batch's header. */
+  readonly crc: number;
+  /** The callback of each record, in order, by which the caller of `send()` can recognise it. */
+  readonly callbacks: readonly Callback[];
 }
 
 /** Reports that a batch will be retried after an error or a lost response. */

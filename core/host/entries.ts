@@ -20,6 +20,7 @@ const SOURCES = {
   watchdog: 'watchdog-process.ts',
   login: 'login-path-process.ts',
   scan: 'scan-process.ts',
+  simulation: 'simulation-process.ts',
   cli: join('..', 'cli', 'main.ts'),
 } as const;
 

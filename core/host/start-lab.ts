@@ -29,6 +29,7 @@ import { ProcessHost } from './process-host.ts';
 import { ProcessScanWorker } from './process-scan-worker.ts';
 import { isListenError, RunningLab } from './running-lab.ts';
 import { createSearchHost } from './search-process.ts';
+import { simulateInChildProcess } from './simulate-in-child-process.ts';
 
 const PROBE_TIMEOUT_MS = 250;
 
@@ -129,6 +130,7 @@ async function startWithProcesses(
         scenarios: CATALOGUE,
         lessons: LESSONS,
         scanWorker,
+        simulate: simulateInChildProcess,
         findSocketOwners,
         createClusterDirectory() {
           const path = createTemporaryDirectory('broker');

@@ -135,18 +135,12 @@ export const labMessage = defineMessages({
   'lab.rerun.badValue': 'The value of {key} is not valid for {process}.',
   'lab.rerun.rejected': '{process} would not start with these settings. {reason}',
   'lab.rerun.noMessage': 'No such {api} message is waiting.',
-  'lab.rerun.external':
-    'Its outcome cannot be compared, because an external program took part in the original run.',
-  'lab.rerun.doctor':
-    'Its outcome cannot be compared, because Doctor aborted a transaction in the original run.',
-  'lab.rerun.earlierData':
-    'Its outcome cannot be compared, because the topics of the original run had earlier data.',
-  'lab.rerun.keyless':
-    'Its outcome cannot be compared, because records without a key can go to other partitions when the batches change.',
   'lab.rerun.cutList':
     'This run needs records that were not kept, because they were edited or removed unsent.',
-  'lab.rerun.overfull': 'The logs of the temporary lab exceeded 1 GiB, so its clients were killed.',
-  'lab.rerun.stalled': 'The clients were still waiting long after the step had ended in the original run.',
+  'lab.rerun.overfull': 'The logs of the run exceeded 1 GiB, so its clients were stopped.',
+  'lab.rerun.tooLong': 'The simulation took more than {seconds} seconds of CPU time.',
+  'lab.rerun.exited': 'The process of the simulation ended unexpectedly ({status}).',
+  'lab.rerun.stalled': 'The clients were still waiting long after the step had ended in the recording.',
   'lab.copy.noLogs': 'The snapshot contains no logs.',
   'lab.copy.corrupt': 'The snapshot’s logs or topic settings are corrupt or incomplete.',
   'lab.copy.tooLarge': 'The snapshot has more than {max} partitions.',

@@ -18,7 +18,7 @@ import {
 import { integerBetween, OFFSET_MAX, partitionNumber } from './common-schemas.ts';
 import { DEMO_TEXT } from './demo-text.ts';
 import { DISK_FIGURE } from './disk-schema.ts';
-import { COMPARED_RESULTS } from './experiment/run-result.ts';
+import { RESULT_FIGURE } from './experiment/result-figure.ts';
 import type { DemoSentence, DemoSituation } from './views/demo-views.ts';
 import { CONDITION_NAMES, MOMENT_NAMES } from './views/moment-views.ts';
 import {
@@ -82,7 +82,7 @@ export const FIGURE: Field<FigureSpec> = struct({
   namedProcess: optional(name),
   script: optional(script),
   disk: optional(DISK_FIGURE),
-  results: optional(COMPARED_RESULTS),
+  results: optional(RESULT_FIGURE),
   incoming: optional(struct({ writer: name, epoch: integer, keys: list(preview, FIGURE_NAMES_MAX) })),
 });
 

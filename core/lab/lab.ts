@@ -40,7 +40,7 @@ import type { ProcessLauncher } from './clients/producers/launcher.ts';
 import { ProcessManager, type StoppedClient } from './clients/producers/process-manager.ts';
 import { RecordLists } from './clients/producers/record-lists.ts';
 import { Recorder } from './experiment/recorder.ts';
-import type { Rerun, RerunPlan } from './experiment/rerun.ts';
+import type { Rerun, RerunPlan, Simulator } from './experiment/rerun.ts';
 import { listPositionNotes } from './export/drafts.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
 import { SavedRuns } from './export/saved-runs.ts';
@@ -141,6 +141,8 @@ export interface LabOptions {
   readonly keepsSandbox?: boolean;
   /** The fault searches of the Verify area. The host closes it. */
   readonly searches?: SearchService;
+  /** Without it, an experiment can only be run again unchanged. */
+  readonly simulate?: Simulator;
   /** Runs long scans. If omitted, they run on this thread and yield periodically. */
   readonly scanWorker?: ScanWorker;
   /** If omitted, the OS processes of external clients are unknown. */
@@ -189,6 +191,7 @@ export class Lab implements LabContext {
   readonly removals: Removals = new Removals(this);
   readonly snapshots: SnapshotService | undefined;
   readonly searches: LabOptions['searches'];
+  readonly simulate: LabOptions['simulate'];
   readonly history: History;
   readonly #excerptKeeper = new ExcerptKeeper(this, () =>
     [...(this.demo.findStory('demo')?.steps ?? []), ...listPositionNotes(this)].map(({ seq }) => seq),
@@ -262,7 +265,7 @@ export class Lab implements LabContext {
    */
   static async start(options: LabOptions): Promise<Lab> {
     const { platform, port, brokerCount = 1, copy } = options;
-    const transactionVersion = copy ? copy.rerun?.transactionVersion : options.transactionVersion;
+    const transactionVersion = copy ? copy.rerun?.experiment.transactionVersion : options.transactionVersion;
     const { directory, release } = claimClusterDirectory(
       platform.disk,
       options.directory,
@@ -367,6 +370,7 @@ export class Lab implements LabContext {
     this.faults = this.#createFaults();
     this.snapshots = snapshotPlatform && new SnapshotService(this, snapshotPlatform);
     this.searches = options.searches;
+    this.simulate = options.simulate;
     this.history = history;
     this.#tracker = new InstanceTracker(
       history,
@@ -471,7 +475,7 @@ export class Lab implements LabContext {
     const { frames, history } = this;
     frames.record(event);
     if (isUserVisibleEvent(event)) history.add(event, frames.isIdleEvent(event));
-    this.recorder.catchUp();
+    this.recorder.handle(event);
   }
 
   get excerpts(): LabContext['excerpts'] {

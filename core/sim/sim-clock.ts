@@ -75,7 +75,7 @@ export class SimClock implements Clock {
 }
 
 /** Resolves once the microtask queue is empty. */
-function drainMicrotasks(): Promise<void> {
+export function drainMicrotasks(): Promise<void> {
   return new Promise((resolve) => {
     setImmediate(resolve);
   });

@@ -23,6 +23,7 @@ const FIGURE_TERMS: { readonly [Diagram in Scene['diagram']]: readonly TermId[] 
   producer: ['partitioner', 'batchSize', 'lingerMs'],
   buffer: [],
   delivery: ['transactionalId', 'epoch', 'marker', 'readCommitted'],
+  results: ['transactionalId', 'epoch', 'marker', 'readCommitted'],
   disk: ['segment'],
   replicas: ['isr', 'hw', 'leo'],
 };

@@ -79,7 +79,7 @@ test('the bar plays an experiment, keeps a press while it waits, and reports a d
     await guide.press('Play this step');
     await guide.expectStatus('missed');
     await guide.showResults();
-    await expectNoViolations(page, 'both results');
+    await expectNoViolations(page, 'the result');
     await page.keyboard.press('Escape');
     await ui.button('Close the experiment').click();
     await expect(bar).toBeHidden();
@@ -104,11 +104,11 @@ test('a run without one of its sends names no wrong record, and cannot lose its 
   await expect(steps.nth(1)).toHaveAccessibleName(/^2 A sends/);
   await expect.soft(steps.last()).toHaveAccessibleName(/^3 A sends 1 record/);
   await Promise.all([page.waitForEvent('load'), ui.button('Start').click()]);
-  await expect.soft(guide.bar).toContainText(/Step 3 of 3\s*A sends 1 record/);
+  await expect.soft(guide.bar).toContainText(/Step 2 of 2\s*A sends x-1/);
   await expect.soft(page.getByRole('button', { name: /^Source / })).toContainText('Temporary lab');
 
   await ui.button('Run again').click();
-  await expect(dialog.getByRole('region', { name: 'Not repeated' })).toContainText('from step 3 on');
+  await expect(dialog.getByRole('region', { name: 'Not repeated' })).toContainText('from step 2 on');
 });
 
 test('the bar reports a new timeout at once, and the last slide follows with the same key', async ({
@@ -130,7 +130,7 @@ test('the bar reports a new timeout at once, and the last slide follows with the
     .first()
     .click();
   await page.getByRole('dialog').getByRole('button', { name: 'Configure' }).click();
-  await page.getByLabel('transaction.timeout.ms').fill('1000');
+  await page.getByLabel('transaction.timeout.ms').fill('8000');
   await ui.button('Apply').click();
   await Promise.all([page.waitForEvent('load'), ui.button('Start').click()]);
   await expect(presenter.main).toBeVisible();

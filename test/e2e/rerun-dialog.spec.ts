@@ -78,21 +78,23 @@ test('runs a saved run again with a changed setting and without a client, and th
   });
 
   const changed = await playToEnd(page, lab);
-  expect(changed?.end?.verdict).toBe('differs');
-  expect(changed?.changes.settings).toEqual([
-    { process: 'B', key: 'transactional.id', was: 'till-1', value: 'till-2' },
-  ]);
-  expect(changed?.changes.unticked).toHaveLength(untickedCount);
+  expect(changed?.end).toMatchObject({
+    isAsExpected: true,
+    headline: {
+      en: expect.stringMatching(/^With transactional.id=till-2 for B, (?!the result is the same)/),
+    },
+  });
+  expect(changed?.stepCount).toBe(stepCount - untickedCount);
 
-  await test.step('the new run has the title, and is an experiment without those steps', async () => {
+  await test.step('the new run has the title, and remembers its change and the steps that were kept', async () => {
     await ui.button('Present').click();
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('dialog').getByRole('combobox').fill('Run again');
     await page.getByRole('option', { name: /^Run again/ }).click();
     await expect(dialog).toHaveAccessibleName(`Run again: ${title}`);
     await expect(steps).toHaveCount(stepCount - untickedCount);
-    await expect(dialog.getByRole('region', { name: 'Producer B' })).toContainText('till-2');
-    expect((await playToEnd(page, lab))?.end?.verdict).toBe('same');
+    await expect(dialog.getByRole('region', { name: 'Producer B' })).toContainText(/till-2\s+was till-1/);
+    expect((await playToEnd(page, lab))?.end?.headline).toEqual(changed?.end?.headline);
     await page.getByRole('button', { name: /^Exit/ }).click();
   });
 
@@ -125,8 +127,7 @@ test('names what it does not repeat, and runs the rest', async ({ page, lab }) =
   await dialog.getByRole('radio', { name: 'TV1' }).click();
   const view = await playToEnd(page, lab);
   expect(view?.omissions.toSorted()).toEqual(['autoSend', 'earlierData', 'external']);
-  expect(view?.changes.transactionVersion).toEqual({ was: 2, value: 1 });
-  expect(view?.end?.verdict).toBe('same');
+  expect(view?.end?.headline.en).toBe('With TV1, the result is the same.');
   await expect(page.getByRole('gridcell', { name: /COMMIT/ }).first()).toBeVisible();
 });
 

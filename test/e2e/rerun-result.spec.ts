@@ -5,14 +5,14 @@ import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.
 import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
 import { CHANGES, ORDER_PATTERN, RESULT_TOPIC, ResultScripts } from '../support/lab/result-scripts.ts';
 import { expectNoViolations } from './accessibility.ts';
-import { expectToAddUp } from './adds-up.ts';
 import { type LabFixture, test } from './lab-fixture.ts';
 import { StepControl } from './pages/step-control.ts';
 
 interface Case {
   readonly play: (user: ResultScripts) => Promise<void>;
   readonly options: Partial<RerunOptions>;
-  readonly verdicts: readonly [RegExp, RegExp];
+  /** One for each panel. */
+  readonly verdicts: readonly RegExp[];
 }
 
 const LONG = 'eu-west-1.checkout-platform.payment-orchestration';
@@ -20,30 +20,35 @@ const CASES: { readonly [name: string]: Case } = {
   'a zombie': {
     play: (user) => user.fenceZombie(),
     options: { settings: CHANGES.otherId },
-    verdicts: [/No record is delivered twice/, /Delivered twice: ORD-3, ORD-4/],
+    verdicts: [/each of 4 records once/, /ORD-3 and ORD-4 are stored twice/],
   },
   'a zombie that writes': {
     play: (user) => user.fenceZombie({}, 'send'),
     options: { settings: CHANGES.otherId },
-    verdicts: [/4 records are delivered/, /2 records are delivered/],
+    verdicts: [/ORD-5 and ORD-6 are not stored/, /ORD-3 and ORD-4 are waiting/],
   },
   'a lost ACK': {
     play: (user) => user.loseAck({ template: { ...ORDER_PATTERN, key: null } }),
     options: { settings: CHANGES.idempotence },
     verdicts: [
-      /Delivered twice: 2 records.*Idempotence off/s,
-      /No record is delivered twice.*Idempotence on/s,
+      /(?=.*2 records are stored twice).*Idempotence off/s,
+      /(?=.*each of 4 records once).*Idempotence on/s,
     ],
   },
   'a late EndTxn': {
     play: (user) => user.delayEndTxn(),
     options: { transactionVersion: 2 },
-    verdicts: [/Ended by a late EndTxn: ORD-3, ORD-4/, /No late EndTxn took effect/],
+    verdicts: [/ORD-3 and ORD-4 are committed by the late EndTxn/, /each of 2 records once/],
+  },
+  read_uncommitted: {
+    play: (user) => user.abortBesideConsumer(),
+    options: { settings: [{ process: 'B', key: 'isolation.level', value: 'read_uncommitted' }] },
+    verdicts: [/billing receives each of 2 records once/, /billing receives the aborted ORD-1 and ORD-2/],
   },
   'an unchanged run': {
     play: (user) => user.fenceZombie({ recordsPerTransaction: 10 }),
     options: {},
-    verdicts: [/No record is delivered twice/, /No record is delivered twice/],
+    verdicts: [/each of 20 records once/],
   },
   'long names and many records': {
     async play(user) {
@@ -57,7 +62,7 @@ const CASES: { readonly [name: string]: Case } = {
       await user.press(await user.start({ topic: `${LONG}.orders`, transactionalId: null }), 'send');
     },
     options: { settings: CHANGES.otherId },
-    verdicts: [/2,502 records are delivered/, /Delivered twice/],
+    verdicts: [/each of 2,502 records once/, /1,250 records are stored twice/],
   },
 };
 
@@ -87,28 +92,20 @@ async function expectToFit(page: Page, name: string): Promise<void> {
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 
 for (const [name, each] of Object.entries(CASES))
-  test(`ends the exported page with both results of ${name}`, {
+  test(`ends the exported page with the result of ${name}`, {
     tag: name === 'a zombie' ? '@long' : [],
   }, async ({ page, lab }) => {
     const path = test.info().outputPath('rerun.html');
     await exportRerun(lab, each, path);
     await page.goto(pathToFileURL(path).href);
     await new StepControl(page).show(-1);
-    const original = page.getByRole('region', { name: 'The original run' });
-    const repeated = page.getByRole('region', { name: 'This run' });
-    await expect(original).toContainText(each.verdicts[0]);
-    await expect(repeated).toContainText(each.verdicts[1]);
+    const panels = page.getByRole('figure').getByRole('region');
+    await expect(panels).toHaveText(each.verdicts);
     await expectToFit(page, 'en');
-    // The helper expects a lane for each partition.
-    if (!name.startsWith('long')) await expectToAddUp(repeated, lab);
     await expectNoViolations(page, name);
-
-    const selected = page.getByRole('gridcell', { selected: true });
-    await original.getByRole('gridcell').last().click();
-    await expect(selected).toHaveCount(0);
 
     await page.getByRole('button', { name: 'Dark theme' }).click();
     await page.getByRole('button', { name: '한국어' }).click();
-    await expect(page.getByRole('region', { name: '원래 실행' })).toBeVisible();
+    await expect(panels.first()).toHaveAccessibleName(/원래 설정|이번 실행/);
     await expectToFit(page, 'ko');
   });

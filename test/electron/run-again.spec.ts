@@ -171,7 +171,7 @@ test('a corrected talk can be given with Space on the next day', async ({ deskto
   await startSavedTalk(window);
   const { words } = await giveTalk(window.page);
   expect(words.at(-2)).toMatch(/rejected/);
-  expect(words.at(-1)).toMatch(/same/);
+  expect(words.at(-1)).toMatch(/same as in the original run/);
 });
 
 for (const brokerCount of [1, 3])

@@ -282,6 +282,8 @@ export class Sender {
         producerEpoch: batch.producerEpoch,
         baseSequence: batch.baseSequence,
         isTransactional: batch.isTransactional,
+        crc: batch.crc,
+        callbacks: batch.callbacks,
       });
     }
   }

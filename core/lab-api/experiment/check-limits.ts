@@ -2,7 +2,8 @@ import { EXPERIMENT_LIMITS, type Experiment, type ExperimentStep } from './exper
 import { findStepList, listClients } from './experiment-clients.ts';
 
 /** Returns true if running an experiment stays within `EXPERIMENT_LIMITS`. What a step removes again still counts. */
-export function isWithinLimits({ steps }: Experiment): boolean {
+export function isWithinLimits({ steps, base }: Experiment): boolean {
+  if (base && !isWithinLimits(base.experiment)) return false;
   const totals: typeof EXPERIMENT_LIMITS = {
     steps: steps.length,
     // A file can list fewer letters in `started` than its steps start.

@@ -5,6 +5,8 @@ import { formatText } from './experiment-text.ts';
 
 /** Longer labels are whole values, which would read alike if they were shortened. Their records are counted instead. */
 const LABEL_LENGTH_MAX = 20;
+/** Records reach their partitions in any order, and `x-2` reads best before `x-10`. */
+const NATURAL_ORDER = new Intl.Collator('en', { numeric: true });
 /** The kinds of facts, the most telling first. `left` is a row of records that left a status. */
 const RANKS = [
   'error',
@@ -15,6 +17,7 @@ const RANKS = [
   'committed',
   'stored',
   'open',
+  'received',
   'left',
 ] as const;
 
@@ -26,7 +29,8 @@ export function nameRecords(
   { labels, count, isUncounted }: RecordChange,
   language: ScenarioLanguage,
 ): string {
-  const shown = labels.slice(0, count > labels.length ? 2 : Math.max(0, count));
+  const fits = count <= labels.length && labels.join('').length <= 3 * LABEL_LENGTH_MAX;
+  const shown = labels.slice(0, fits ? Math.max(0, count) : 2).sort(NATURAL_ORDER.compare);
   const isReadable =
     new Set(shown).size === shown.length &&
     shown.every(({ length }) => length > 0 && length <= LABEL_LENGTH_MAX);
@@ -39,7 +43,7 @@ export function nameRecords(
 
 /** @param other The outcome that it is contrasted with. */
 function listFacts(
-  { records, errors, fenced }: Outcome,
+  { records, errors, fenced, received }: Outcome,
   language: ScenarioLanguage,
   other?: Outcome,
 ): Fact[] {
@@ -62,6 +66,15 @@ function listFacts(
       ),
     ),
     ...fenced.map((process) => toFact('fenced', [process], formatText(language, 'fact.fenced', { process }))),
+    ...received.flatMap(({ group, topic, count, isUncounted }) => {
+      if (isUncounted && other !== undefined) return [];
+      const records = formatText(language, 'records', { count: isUncounted ? 0 : count });
+      return toFact(
+        'received',
+        [group, topic, count],
+        formatText(language, 'fact.received', { group, records }),
+      );
+    }),
     ...records.flatMap((row) => {
       const { process, topic, status, copies, count, isUncounted } = row;
       if (isUncounted && (other !== undefined || count < 0)) return [];
@@ -87,49 +100,29 @@ function omitImplied(...lists: (readonly Fact[])[]): (readonly Fact[])[] {
   return told.flat().length > 0 ? told : lists;
 }
 
-function joinFacts(
-  facts: readonly Fact[],
-  language: ScenarioLanguage,
-  max: number,
-  countsRest: boolean,
-): string {
-  const texts = facts.slice(0, max).map(({ text }) => text);
-  if (countsRest && facts.length > max)
-    texts.push(formatText(language, 'fact.more', { count: facts.length - max }));
+/** The number of facts that are named. */
+const FACTS_MAX = 5;
+
+function joinFacts(facts: readonly Fact[], language: ScenarioLanguage): string {
+  const texts = facts.slice(0, FACTS_MAX).map(({ text }) => text);
+  if (facts.length > FACTS_MAX)
+    texts.push(formatText(language, 'fact.more', { count: facts.length - FACTS_MAX }));
   return texts.join(formatText(language, 'fact.separator'));
 }
-
-/** The number of facts that are named where there is room. */
-const FACTS_MAX = 5;
 
 /** Returns what happened in a step, such as "A was fenced; o-3 was aborted". It is empty if nothing did. */
 export function describeOutcome(outcome: Outcome, language: ScenarioLanguage): string {
   const [facts = []] = omitImplied(listFacts(outcome, language));
-  return facts.length > 0
-    ? formatText(language, 'outcome', { facts: joinFacts(facts, language, FACTS_MAX, true) })
-    : '';
+  return facts.length > 0 ? formatText(language, 'outcome', { facts: joinFacts(facts, language) }) : '';
 }
 
-/**
- * Returns the sentences about what only one of two outcomes has, and how telling that is, 0 being the most.
- * @param max Names only this many facts of each outcome, without a count of the others.
- */
-export function contrastOutcomes(
-  original: Outcome,
-  outcome: Outcome,
-  language: ScenarioLanguage,
-  max?: number,
-): { readonly text: string; readonly rank: number } {
+/** Returns the sentences about what only one of two outcomes has. */
+export function contrastOutcomes(original: Outcome, outcome: Outcome, language: ScenarioLanguage): string {
   const all = [listFacts(original, language, outcome), listFacts(outcome, language, original)];
   const own = all.map((facts, side) =>
     facts.filter(({ id }) => !all[1 - side]?.some((each) => each.id === id)),
   );
-  const [before = '', now = ''] = omitImplied(...own).map((facts) =>
-    joinFacts(facts, language, max ?? FACTS_MAX, max === undefined),
-  );
+  const [before = '', now = ''] = omitImplied(...own).map((facts) => joinFacts(facts, language));
   const key = before && now ? 'contrast.both' : before ? 'contrast.before' : 'contrast.now';
-  return {
-    text: before || now ? formatText(language, key, { before, now }) : '',
-    rank: Math.min(RANKS.length, ...own.flat().map(({ rank }) => rank)),
-  };
+  return before || now ? formatText(language, key, { before, now }) : '';
 }

@@ -5,14 +5,9 @@ import type { ScenarioLanguage } from '../views/scenario-text.ts';
 import { contrastOutcomes, nameRecords } from './describe-outcomes.ts';
 import type { ExperimentStep, MissingReason, Omission } from './experiment.ts';
 import { findStepList, listActors } from './experiment-clients.ts';
-import type { PlayedStep, RerunChanges } from './experiment-contract.ts';
+import type { PlayedStep } from './experiment-contract.ts';
 import { formatText, type TextParams } from './experiment-text.ts';
 import type { StepInput } from './step-inputs.ts';
-
-/** Returns true if a run lacks steps of its original, or has more. */
-export function hasOtherSteps({ unticked, addedCount }: RerunChanges): boolean {
-  return unticked.length + addedCount > 0;
-}
 
 /**
  * Returns what a step does, such as "A sends ORD-1001 and ORD-1002".
@@ -102,7 +97,7 @@ function describeFault(
 }
 
 /**
- * Returns what a step did originally and this time, or why it was skipped. It is empty if the outcomes are the same.
+ * Returns what a step did in its recording and this time, or why it was skipped. It is empty if the outcomes are the same.
  * @param translate Translates the lab's reason for skipping it. Those translations belong to the window.
  */
 export function describePlayed(
@@ -112,16 +107,12 @@ export function describePlayed(
 ): string {
   if (status === 'same') return '';
   const sentences = [
-    status === 'differs' || status === 'timing' ? contrastOutcomes(step.outcome, outcome, language).text : '',
-    status === 'differs' || isKeyless(reason) ? '' : formatText(language, `played.${status}`),
+    status === 'differs'
+      ? contrastOutcomes(step.outcome, outcome, language)
+      : formatText(language, `played.${status}`),
     reason ? translate(reason) : '',
   ];
   return sentences.filter(Boolean).join(' ');
-}
-
-/** Returns true if a step ran but cannot be compared, because its keyless records may have gone to other partitions. */
-export function isKeyless(reason: Message | undefined): boolean {
-  return reason?.key === 'lab.rerun.keyless';
 }
 
 /** Returns a sentence about something that running an experiment again does not repeat. */

@@ -2,8 +2,7 @@
 import { toConsumerProcess } from '../consumer-process.ts';
 import type { ListSetting } from '../records/list-setting.ts';
 import type { ProducerSettings } from '../views/lab-views.ts';
-import type { ExperimentStep } from './experiment.ts';
-import type { SettingChange } from './experiment-contract.ts';
+import type { ExperimentStep, SettingChange } from './experiment.ts';
 import type { StepAction } from './step-inputs.ts';
 
 /** A client as a step starts it. */

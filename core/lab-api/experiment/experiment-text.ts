@@ -1,4 +1,4 @@
-/** The texts of an experiment's steps, outcomes and verdict, as ICU messages. */
+/** The texts of an experiment's steps and outcomes, as ICU messages. */
 import { formatMessage } from '#core/base/format-message.ts';
 import type { ScenarioLanguage } from '../views/scenario-text.ts';
 
@@ -69,19 +69,18 @@ const en = {
     "{hasOwner, select, true {{process}'s } other {}}{records}{hasTopic, select, true { in {topic}} other {}} {count, plural, one {was} other {were}} " +
     '{hasLeft, select, true {no longer } other {}}{status, select, open {stored} other {{status}}}' +
     '{copies, plural, =0 {} =1 { once} =2 { twice (a duplicate)} other { # times (duplicates)}}{isOpen, select, true { in a transaction} other {}}',
+  'fact.received': '{group} received {records}',
   'fact.more': '{count, plural, one {# more thing} other {# more things}} happened',
   'fact.separator': '; ',
   outcome: '{facts}',
-  'contrast.both': 'Originally, {before}. This time, {now}.',
-  'contrast.before': 'Originally, {before}, but not this time.',
+  'contrast.both': 'In the recording, {before}. This time, {now}.',
+  'contrast.before': 'In the recording, {before}, but not this time.',
   'contrast.now': 'Only this time, {now}.',
-  'played.timing': 'This can come from timing, such as a timeout or the pace of the steps.',
   'played.skipped': 'This step could not be repeated.',
   'played.unneeded': 'This run has no such message, so the step was not needed.',
 
   'omission.external': 'What external programs did is not repeated.',
-  'omission.autoSend':
-    'An auto-send sends as often as before, but not at the same moments. What became of its records is compared for the whole run.',
+  'omission.autoSend': 'An auto-send does not send at exactly the same moments.',
   'omission.earlierData':
     'The topics start empty, without the records, transactions and offsets that they had before the first step.',
   'omission.doctor': "Doctor's abort of a transaction is not repeated.",
@@ -99,41 +98,6 @@ const en = {
   'missing.tooLarge': 'This run has too many steps, clients, partitions or records to run again.',
   'missing.remote':
     'Steps on a remote cluster are not recorded. Use the built-in brokers to run an experiment again.',
-
-  'cause.setting': 'With another {key} for {process}',
-  'cause.version': 'With TV{value} instead of TV{was}',
-  'cause.unticked': 'Without {count, plural, one {step} other {steps}} {numbers}',
-  'cause.added': 'With {count, plural, one {one added step} other {# added steps}}',
-  'cause.count': 'With {count, plural, one {one change} other {# changes}}',
-  'change.setting': "{process}'s {key} from {was} to {value}",
-  'change.version': 'TV{was} to TV{value}',
-  'change.unticked': '{count, plural, one {step} other {steps}} {numbers} left out',
-  'change.added': '{count, plural, one {# step} other {# steps}} added',
-  'change.unset': 'unset',
-  changes: 'Changed: {changes}.',
-  values: 'It was {was}, and is now {value}.',
-  'headline.changed':
-    '{cause}, the {claim, select, same {result is the same} sameSteps {repeated steps end as before} sameWrites {writes are the same} other {result differs}}.',
-  'headline.same': 'The result is the same as in the original run.',
-  'headline.differs': 'Nothing was changed, but the result differs.',
-  'headline.timing': 'The result differs, but timing can explain that.',
-  'headline.keyless': 'The runs cannot be compared.',
-  'headline.incomplete': 'The run could not be completed.',
-  step: 'step {number}{hasName, select, true { ({name})} other {}}',
-  same: 'The runs do not differ: every step led to the same records, statuses and errors.',
-  sameSteps:
-    'Only the steps that both runs have are compared. Each led to the same errors, and to as many records with each status.',
-  sameWrites: 'Every step led to the same records, statuses and errors. What consumers read is not compared.',
-  exceptAutoSend:
-    'Auto-sent records ended in the same ways. Their number can differ, and their errors are not compared.',
-  sameOutcomes: 'The steps led to the same outcomes.',
-  first: 'The runs first differ at {step}. {contrast}',
-  later: 'Then {step} differs. {contrast}',
-  'timeout.new': '{timeout} ran out for {process} before step {number}, in this run only.',
-  'timeout.old': '{timeout} ran out for {process} at step {number}, in the original run only.',
-  keyless:
-    'At {step}, records without a key may have been on other partitions, because the batches have changed.',
-  incomplete: 'It failed at {step}, which could not be repeated.',
 };
 
 /** The keys of the texts. Those of steps are their calls. */
@@ -205,19 +169,18 @@ const ko: Record<ExperimentTextKey, string> = {
     '{copies, plural, =0 {} =1 {한 번만 } other {#번 중복 }}' +
     '{hasLeft, select, true {{status, select, open {진행 중} committed {커밋} aborted {중단} lost {유실} other {저장}} 상태를 벗어났} ' +
     'other {{isOpen, select, true {트랜잭션 안에서 } other {}}{status, select, committed {커밋} aborted {중단} lost {유실} other {저장}}되었}}',
+  'fact.received': '{group:이/가} {records:을/를} 받았',
   'fact.more': '그 밖에 {count, number}가지 일이 있었',
   'fact.separator': '고, ',
   outcome: '{facts}습니다',
-  'contrast.both': '원래는 {before}지만, 이번에는 {now}습니다.',
-  'contrast.before': '원래는 {before}지만, 이번에는 그렇지 않았습니다.',
-  'contrast.now': '원래와 달리 {now}습니다.',
-  'played.timing': '타임아웃이나 단계를 진행하는 속도 같은 타이밍 때문일 수 있습니다.',
+  'contrast.both': '기록에서는 {before}지만, 이번에는 {now}습니다.',
+  'contrast.before': '기록에서는 {before}지만, 이번에는 그렇지 않았습니다.',
+  'contrast.now': '기록과 달리 {now}습니다.',
   'played.skipped': '이 단계는 그대로 반복하지 못했습니다.',
   'played.unneeded': '이번 실행에는 해당 메시지가 없어 이 단계가 필요하지 않았습니다.',
 
   'omission.external': '외부 프로그램이 한 일은 반복하지 않습니다.',
-  'omission.autoSend':
-    '자동 전송은 같은 횟수만큼 보내지만, 보내는 시점은 다릅니다. 레코드가 어떻게 되었는지는 실행 전체로 비교합니다.',
+  'omission.autoSend': '자동 전송은 보내는 시점까지 똑같지는 않습니다.',
   'omission.earlierData':
     '토픽은 빈 상태로 시작합니다. 첫 단계 전에 있던 레코드, 트랜잭션, 오프셋은 포함되지 않습니다.',
   'omission.doctor': '진단 화면에서 트랜잭션을 중단한 일은 반복하지 않습니다.',
@@ -234,52 +197,23 @@ const ko: Record<ExperimentTextKey, string> = {
   'missing.tooLarge': '단계, 클라이언트, 파티션 또는 레코드가 너무 많아 다시 실행할 수 없습니다.',
   'missing.remote':
     '원격 클러스터에서 한 조작은 기록되지 않습니다. 실험을 다시 실행하려면 내장 브로커를 사용하세요.',
-
-  'cause.setting': '{process}의 {key:을/를} 바꾸',
-  'cause.version': 'TV{was} 대신 {version:으로/로} 실행하',
-  'cause.unticked': '{numbers}단계를 빼',
-  'cause.added': '단계를 {count, number}개 추가하',
-  'cause.count': '{count, number}가지를 바꾸',
-  'change.setting': '{process}의 {key:을/를} {was}에서 {value:으로/로}',
-  'change.version': 'TV{was}에서 {version:으로/로}',
-  'change.unticked': '{numbers}단계 제외',
-  'change.added': '단계 {count, number}개 추가',
-  'change.unset': '미설정',
-  changes: '변경: {changes}.',
-  values: '{was}에서 {value:으로/로} 바꿨습니다.',
-  'headline.changed':
-    '{cause}{claim, select, same {더라도 결과는 같습니다} sameSteps {더라도 반복한 단계의 결과는 같습니다} sameWrites {더라도 쓰기 결과는 같습니다} other {니 결과가 달라졌습니다}}.',
-  'headline.same': '원래 실행과 결과가 같습니다.',
-  'headline.differs': '바꾼 것이 없는데 결과가 달라졌습니다.',
-  'headline.timing': '결과가 다르지만 타이밍 때문일 수 있습니다.',
-  'headline.keyless': '두 실행을 비교할 수 없습니다.',
-  'headline.incomplete': '실행을 끝까지 마치지 못했습니다.',
-  step: '{number}단계{hasName, select, true {({name})} other {}}',
-  same: '두 실행에 차이가 없습니다. 모든 단계에서 레코드, 상태, 오류가 같았습니다.',
-  sameSteps: '두 실행에 모두 있는 단계만 비교합니다. 각 단계의 오류와 상태별 레코드 수가 같았습니다.',
-  sameWrites: '모든 단계에서 레코드, 상태, 오류가 같았습니다. 컨슈머가 읽은 내용은 비교하지 않습니다.',
-  exceptAutoSend: '자동 전송한 레코드의 결과도 같습니다. 레코드 수는 다를 수 있고, 오류는 비교하지 않습니다.',
-  sameOutcomes: '각 단계의 결과가 같았습니다.',
-  first: '첫 차이는 {step}입니다. {contrast}',
-  later: '{step}도 다릅니다. {contrast}',
-  'timeout.new': '이번 실행에서만 {number}단계 전에 {process}의 {timeout:이/가} 지났습니다.',
-  'timeout.old': '원래 실행에서만 {number}단계에서 {process}의 {timeout:이/가} 지났습니다.',
-  keyless: '{step}에서 배치가 달라져 키가 없는 레코드가 다른 파티션에 있었을 수 있습니다.',
-  incomplete: '{step}에서 실패했습니다. 이 단계를 그대로 반복하지 못했습니다.',
 };
 
 /** The values of a text's placeholders. */
 export type TextParams = { readonly [name: string]: string | number | boolean };
 
-/** Formats one of the texts. A boolean selects the branch `true` or `other`. */
-export function formatText(
-  language: ScenarioLanguage,
-  key: ExperimentTextKey,
-  params: TextParams = {},
-): string {
-  const values = Object.entries(params).map(([name, value]) => [
-    name,
-    typeof value === 'boolean' ? String(value) : value,
-  ]);
-  return formatMessage({ en, ko }[language][key], Object.fromEntries(values));
+/** Returns a function that formats one of some texts. A boolean selects the branch `true` or `other`. */
+export function createTextFormatter<Key extends string>(
+  texts: Record<ScenarioLanguage, Record<Key, string>>,
+) {
+  return (language: ScenarioLanguage, key: Key, params: TextParams = {}): string => {
+    const values = Object.entries(params).map(([name, value]) => [
+      name,
+      typeof value === 'boolean' ? String(value) : value,
+    ]);
+    return formatMessage(texts[language][key], Object.fromEntries(values));
+  };
 }
+
+/** Formats one of the texts. */
+export const formatText = createTextFormatter<ExperimentTextKey>({ en, ko });

@@ -3,12 +3,12 @@ import * as v from 'valibot';
 import { datedTopic } from '../client-schemas.ts';
 import { integerBetween, OFFSET_MAX, topic } from '../common-schemas.ts';
 import { BROKER_COUNTS } from '../views/lab-views.ts';
-import { letter, messageRef, STEP_INPUTS, type StepAction } from './step-inputs.ts';
+import { letter, messageRef, STEP_INPUTS, type StepAction, settingFields } from './step-inputs.ts';
 
 /** The limits of an experiment that is run again. `records` counts those of Send, and `lists` the distinct lists of records. */
 export const EXPERIMENT_LIMITS = { steps: 500, clients: 100, partitions: 2000, records: 200_000, lists: 20 };
 /** The number of records that an outcome names in each of its rows. */
-export const OUTCOME_LABELS_MAX = 3;
+export const OUTCOME_LABELS_MAX = 5;
 /** The limit of each list in a step. */
 export const STEP_ITEMS_MAX = 200;
 
@@ -27,15 +27,24 @@ const recordChange = v.object({
   status: v.picklist(RECORD_STATUSES),
   /** How often the log has each of these records. */
   copies: integerBetween(0, 1_000_000),
-  /** How many more of the client's records in the topic have this status and number of copies than before the step. Can be negative. */
+  /** How many of the client's records in the topic got this status and number of copies or, if it is negative, left them. */
   count: integerBetween(-OFFSET_MAX, OFFSET_MAX),
   /** The keys, or else the values, of the first few, as previews. They are record contents, and are not compared. */
   labels: list(v.pipe(v.string(), v.maxLength(1000)), OUTCOME_LABELS_MAX),
-  /** Set if the records come from an auto-send, directly or through a processor. They are then not compared step by step. */
+  /** Set if the records come from an auto-send, directly or through a processor. Their number then depends on the pace. */
   isUncounted: v.optional(v.boolean()),
 });
 /** A change in the number of a client's records that have one status. */
 export type RecordChange = v.InferOutput<typeof recordChange>;
+
+const receipt = v.object({
+  group: v.pipe(v.string(), v.maxLength(32_767)),
+  topic,
+  /** The number of records that its members' polls returned. */
+  count: integerBetween(0, OFFSET_MAX),
+  /** See `RecordChange`. */
+  isUncounted: v.optional(v.boolean()),
+});
 
 /** The schema of `Outcome`. */
 export const OUTCOME = v.object({
@@ -44,8 +53,10 @@ export const OUTCOME = v.object({
   errors: list(v.object({ process: letter, name: v.pipe(v.string(), v.maxLength(200)) })),
   /** The clients whose transactional ID another instance took over. */
   fenced: list(letter),
+  /** What each consumer group received. See `Experiment.countsReceived`. */
+  received: v.optional(list(receipt), []),
 });
-/** What changed between a step and the next. Only this is compared between two runs. */
+/** What changed between a step and the next. */
 export type Outcome = v.InferOutput<typeof OUTCOME>;
 
 const numbering = v.object({
@@ -81,7 +92,7 @@ const stepFields = {
       replicas: v.optional(list(list(integerBetween(1, 3), 3), 1000)),
     }),
   ),
-  /** The position in the recorded history after which it began, and its time (epoch ms). Playing uses neither. */
+  /** The position in the recorded history after which it began, and its time (epoch ms). */
   seq: integerBetween(0, OFFSET_MAX),
   atMs: integerBetween(0, OFFSET_MAX),
   /** Set if it launches a producer. */
@@ -95,6 +106,8 @@ const stepFields = {
   waiting: list(messageRef),
   /** The brokers that were missing from an ISR at its end. */
   outOfSync: v.optional(list(integerBetween(1, 3), 3)),
+  /** The clients whose metadata got the added partitions of a topic during it. */
+  refreshed: v.optional(list(letter)),
   /** Set if it was unsettled when the next step began, to the clients that were still at work. The outcomes of both are compared together. */
   busy: v.optional(list(letter)),
   /** `earlier`: it creates something that the lab had before the first step. `timer`: a timeout fired by itself. */
@@ -134,13 +147,37 @@ export type Omission = (typeof OMISSIONS)[number];
 /** The schema of `TransactionVersion`. */
 export const transactionVersion = v.picklist([0, 1, 2]);
 
-/** The schema of `Experiment`. */
-export const EXPERIMENT = v.object({
+const settingChange = v.object({ process: letter, ...settingFields });
+/** A changed setting. It applies whenever that client starts, and not to its second instances, which have letters of their own. */
+export type SettingChange = v.InferOutput<typeof settingChange>;
+
+/** The schema of `Changes`. */
+export const CHANGES = v.object({
+  settings: list(settingChange, 100),
+  /** Replaces the version at the first step, and that of every step which sets one. */
+  transactionVersion: v.optional(transactionVersion),
+});
+/** What an experiment is run again with. */
+export type Changes = v.InferOutput<typeof CHANGES>;
+
+const recording = v.object({
   brokerCount: v.picklist(BROKER_COUNTS),
   /** At the first step. */
   transactionVersion,
   steps: list(EXPERIMENT_STEP, EXPERIMENT_LIMITS.steps),
   omissions: list(v.picklist(OMISSIONS), OMISSIONS.length),
+  /** Version 0.10.0 did not count what the groups received, so its outcomes say nothing about that. */
+  countsReceived: v.optional(v.boolean()),
+});
+
+/** The schema of `Experiment`. */
+export const EXPERIMENT = v.object({
+  ...recording.entries,
+  /**
+   * Set if the steps are those of another experiment that was played with changes, and nothing else. Running it again begins from that
+   * experiment. Its steps have the positions and the topics of this run, by which an export selects them, and their own times.
+   */
+  base: v.optional(v.object({ experiment: recording, changes: CHANGES })),
 });
 /** The recorded steps, and the cluster on which they began. */
 export type Experiment = v.InferOutput<typeof EXPERIMENT>;

@@ -1,19 +1,10 @@
 /** The view of one run in the delivery diagram. */
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import type { Finding, ResultProducer } from '../experiment/run-result.ts';
+import type { ResultProducer } from '../experiment/result-figure.ts';
 import type { LaneView, ProcessView, RejectedWriteView } from './lab-views.ts';
 
 /** A row has room for a producer and its replacement. */
 export const PRODUCERS_MAX = 2;
-
-/** The conclusion above a row: the records of a finding, which may be none, or else the number of received records. */
-export type DeliveryVerdict = {
-  readonly kind: Finding | 'received';
-  readonly count: number;
-  readonly examples: readonly { readonly key: string | null; readonly value: string | null }[];
-  /** True if there may be more than `count`. */
-  readonly isLowerBound?: boolean;
-};
 
 /** The producers of a partition, its log, and the records that the lab's read_committed consumer received from it. */
 export type DeliveryView = {
@@ -23,10 +14,6 @@ export type DeliveryView = {
   readonly received:
     | readonly { readonly key: string | null; readonly value: string | null; readonly isRepeat: boolean }[]
     | null;
-  /** Null if there is nothing to conclude. */
-  readonly verdict: DeliveryVerdict | null;
-  /** Set for a stored result. `otherCount` is the number of other partitions that differ. */
-  readonly result?: { readonly isOriginal: boolean; readonly otherCount: number };
   /** The numbers of earlier producers, of the topic's other partitions, and of received records that precede the lane. */
   readonly omitted: { readonly producers: number; readonly partitions: number; readonly received: number };
 };
@@ -44,13 +31,11 @@ export function toDeliveryView(
     .filter(({ clientId }) => clientIds.length === 0 || clientIds.includes(clientId))
     .map((process) => toDeliveryProducer(process, { ...lane, batches }));
   const received = listReceived(lane);
-  const repeats = received?.records.filter(({ isRepeat }) => isRepeat) ?? [];
   return {
     producers: producers.slice(-PRODUCERS_MAX),
     // The producer's card reports a rejection.
     lane: { ...lane, rejectedWrites: [], namesMarkers: true },
     received: received?.records ?? null,
-    verdict: received?.records.length ? { kind: 'repeated', count: repeats.length, examples: repeats } : null,
     omitted: {
       producers: Math.max(0, producers.length - PRODUCERS_MAX),
       partitions: partitionCount - 1,

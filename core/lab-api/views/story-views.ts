@@ -1,6 +1,6 @@
 /** View types for stories. One story serves the presenter view, a reopened log snapshot and an exported page. */
 
-import type { ComparedResults } from '../experiment/run-result.ts';
+import type { ResultFigure } from '../experiment/result-figure.ts';
 import type { RecordedRun } from '../recorded-run.ts';
 import type { DeliveryView } from './delivery-views.ts';
 import {
@@ -159,8 +159,8 @@ export type FigureSpec = {
   readonly script?: FigureScript | undefined;
   /** For `disk`: the files that it draws. */
   readonly disk?: DiskFigure | undefined;
-  /** For `delivery`: the two runs that it draws instead of its panels, which only name their topic. */
-  readonly results?: ComparedResults | undefined;
+  /** For `delivery`: the results that it draws instead of its panels, which only name their topic. */
+  readonly results?: ResultFigure | undefined;
 };
 
 /** One narrated position of a history. */
@@ -280,6 +280,7 @@ export type Scene = {
       readonly database?: FigureDatabase | undefined;
     } & ScenePanels<readonly LaneView[]>)
   | { readonly diagram: 'disk'; readonly disk: DiskFigure }
+  | ({ readonly diagram: 'results' } & Pick<ResultFigure, 'panels' | 'footnote'>)
   | ({ readonly diagram: 'delivery' } & ScenePanels<DeliveryView | null>)
   | ({ readonly diagram: 'sequence' } & ScenePanels<SequenceView>)
   | ({ readonly diagram: 'producer' | 'buffer' } & ScenePanels<ProducerDiagramView | null>)

@@ -1,5 +1,6 @@
 import { Task } from '#core/base/task.ts';
 import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
+import type { StoryText } from '#core/lab-api/views/story-views.ts';
 import { planRerun, readExperiment } from '../experiment/plan-rerun.ts';
 import { readRunText } from '../export/drafts.ts';
 import type { Lab } from '../lab.ts';
@@ -23,12 +24,13 @@ export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'
     'experiments.start': async ({ source: id, discardsRun, ...options }, control) => {
       const restart = requireRestart(lab);
       const task = new Task({ ...control, clock: lab.clock });
-      const view = await describeOriginal(lab, id, task);
+      const { notes, ...view } = await describeOriginal(lab, id, task);
       const rerun = await planRerun(
         lab,
         await lab.getSource({ source: id }),
-        { ...options, title: view.title },
+        { ...options, title: view.title, notes },
         task,
+        control?.signal,
       );
       await restart({ ...lab.createClusterDirectory(), clients: [], notes: [], view, rerun }, discardsRun);
     },
@@ -41,11 +43,15 @@ export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'
   };
 }
 
-async function describeOriginal(lab: Lab, source: string | undefined, task: Task): Promise<SnapshotCopyView> {
-  const { title, description } =
+async function describeOriginal(
+  lab: Lab,
+  source: string | undefined,
+  task: Task,
+): Promise<SnapshotCopyView & StoryText> {
+  const { title, description, notes } =
     source === undefined ? readRunText(lab, 'sandbox', lab.demo) : await readArchiveText(lab, source, task);
   const { archive, filePath } = source === undefined ? {} : lab.opened.get(source);
   // The name of a saved run's file means nothing to the user.
   const name = archive && !lab.savedRuns?.has(filePath ?? '') ? archive.view.name : '';
-  return { isRerun: true, name, title, description };
+  return { isRerun: true, name, title, description, notes };
 }

@@ -1,18 +1,9 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
-import { describeAutoSend } from './lab-condition.ts';
 
 /** How long an auto-send waits for a step's own work, which can in turn wait for it. */
 const HEAD_START_MS = 5_000;
-
-/**
- * How an auto-send ends a step otherwise than in the original.
- * - `cut`: it needs records that the plan lacks.
- * - `late`: it has not had the time for its sends.
- * - `misplaced`: it has sent other records, or will.
- */
-export type Deviation = 'cut' | 'late' | 'misplaced';
 
 /**
  * Makes each auto-send send as often in a step as it did in the original. On its own timer, that would depend on the pace of the steps, and
@@ -21,18 +12,15 @@ export type Deviation = 'cut' | 'late' | 'misplaced';
 export class AutoSends {
   readonly #clock: Clock;
   readonly #clients: ReadonlyMap<string, LabProcess>;
-  /** The letters of the clients that another instance fenced in the original. */
-  readonly #fenced: readonly string[];
   /** The clients whose auto-send was on before the step. In the original, a last send can have crossed the command that ended it. */
   #wereOn: readonly LabProcess[] = [];
   #beganAtMs = 0;
   /** The monotonic time at which a client's next send is due although it is busy. It is infinite during a send. */
   readonly #dueAtMs = new Map<LabProcess, number>();
 
-  constructor(clock: Clock, clients: ReadonlyMap<string, LabProcess>, steps: readonly ExperimentStep[]) {
+  constructor(clock: Clock, clients: ReadonlyMap<string, LabProcess>) {
     this.#clock = clock;
     this.#clients = clients;
-    this.#fenced = steps.flatMap(({ outcome }) => outcome.fenced);
   }
 
   /** Stops the timers of a step's auto-sends. Call it before the step, and again for the clients that it starts. */
@@ -70,33 +58,16 @@ export class AutoSends {
     }
   }
 
-  /** Returns true while an auto-send has yet to begin or finish a send of this step. The `blocked` letters need not finish. */
-  isBehind(step: ExperimentStep, blocked: readonly string[]): boolean {
+  /** Returns true while an auto-send has yet to begin or finish a send of this step. */
+  isBehind(step: ExperimentStep): boolean {
     return this.#list(step).some(
-      ({ client, process, sendCount, isSending }) =>
-        this.#mustSend(client, sendCount) || (client.isBusy && !isSending && !blocked.includes(process)),
+      ({ client, sendCount, isSending }) =>
+        this.#mustSend(client, sendCount) || (client.isBusy && !isSending),
     );
-  }
-
-  /** Compares the auto-sends with the end of this step in the original. */
-  listDeviations(step: ExperimentStep): Deviation[] {
-    return this.#list(step).flatMap(({ client, process, sendCount, position, isSending }) => {
-      if (this.#mustSend(client, sendCount)) return 'late';
-      const now = describeAutoSend(client);
-      if (now.sendCount === sendCount && (isSending || now.position === position)) return [];
-      if (client.state === 'running' && client.isAtListCut) return 'cut';
-      // Such an error is an outcome, and no matter of timing.
-      return client.state === 'fenced' && !this.#fenced.includes(process) ? [] : 'misplaced';
-    });
   }
 
   #mustSend(client: LabProcess, sendCount: number): boolean {
-    return (
-      client.state === 'running' &&
-      (isOn(client) || this.#wereOn.includes(client)) &&
-      !client.isAtListEnd &&
-      client.autoSendCount < sendCount
-    );
+    return (isOn(client) || this.#wereOn.includes(client)) && lacksSends(client, sendCount);
   }
 
   #list({ autoSends = [] }: ExperimentStep) {
@@ -107,6 +78,12 @@ export class AutoSends {
   }
 }
 
-function isOn({ settings }: LabProcess): boolean {
+/** Returns true if a client can auto-send, and has done so less often than `sendCount`. */
+export function lacksSends(client: LabProcess, sendCount: number): boolean {
+  return client.state === 'running' && !client.isAtListEnd && client.autoSendCount < sendCount;
+}
+
+/** Returns true if a client's auto-send is on. */
+export function isOn({ settings }: LabProcess): boolean {
   return settings.transactionsPerSecond > 0;
 }

@@ -76,15 +76,6 @@ export function listOutOfSync(lab: ObservedLab): readonly number[] {
   return [...new Set(missing)].sort();
 }
 
-/** Returns a text that names the high watermarks which records wait behind. It is empty if all records are replicated. */
-export function describeUnreplicated(lab: ObservedLab): string {
-  return listReplicated(lab)
-    .flatMap(({ highWatermark, logEndOffset }, index) =>
-      highWatermark < logEndOffset ? `${index}@${highWatermark}` : [],
-    )
-    .join();
-}
-
 /** Returns true if the brokers that were out of sync in another lab are so here. That lab can have had more topics. */
 export function hasIsrsOf(lab: ObservedLab, outOfSync: readonly number[] = []): boolean {
   const replicating = new Set(listReplicated(lab).flatMap(({ replicas }) => replicas));
@@ -122,6 +113,14 @@ export function listBusyClients(
   return processes.all().flatMap((process) => (isSettled(process) ? [] : process.label));
 }
 
+/** Returns true if no client is at work, not even for an auto-send. */
+export function isIdle(lab: ObservedLab, followed: Followed): boolean {
+  return (
+    !lab.processes.all().some(({ isBusy }) => isBusy) &&
+    listBusyClients(lab, { ...followed, automaticTopics: new Set() }).length === 0
+  );
+}
+
 /** Returns false while a running consumer has yet to join its group, or to read what it may read. */
 function hasCaughtUp(
   { cluster: { metadata }, history }: ObservedLab,
@@ -139,7 +138,8 @@ function hasCaughtUp(
   });
 }
 
-/** Returns the size of all logs in bytes, counting each replica. */
-export function measureLogs(lab: ObservedLab): number {
-  return listPartitions(lab).reduce((sum, { sizeBytes, replicas }) => sum + sizeBytes * replicas.length, 0);
+/** Returns true if all replicas together exceed 1 GiB. An experiment from a file can turn retention off and start an auto-send. */
+export function isOverfull(lab: ObservedLab): boolean {
+  const sizes = listPartitions(lab).map(({ sizeBytes, replicas }) => sizeBytes * replicas.length);
+  return sizes.reduce((sum, bytes) => sum + bytes, 0) > 2 ** 30;
 }

@@ -23,8 +23,8 @@ export class OutcomeTracker {
   readonly automatic = new Set<string>();
   /** The topics that have records of an auto-send. */
   readonly automaticTopics = new Set<string>();
-  /** The topics that have records without a key. */
-  readonly keylessTopics = new Set<string>();
+  /** The clients that have not fetched metadata since a topic got more partitions. */
+  readonly stale = new Set<string>();
   readonly #history: History;
   readonly #report: OutcomeListener;
   readonly #rows = new WeakMap<Batch, RecordChange>();
@@ -54,6 +54,16 @@ export class OutcomeTracker {
   addError(processId: string | null, name: string): void {
     if (processId !== null && this.clients.has(processId) && !this.#isAutomatic(processId))
       this.#report({ errors: [{ process: toProcessLabel(processId), name }] });
+  }
+
+  /** Adds the records that a client's poll returned. */
+  addReceived(processId: string, count: number): void {
+    const consumer = this.#history.processes.find(processId)?.settings.consumer;
+    if (count === 0 || consumer === undefined || !this.clients.has(processId)) return;
+    const { groupId: group, topic } = consumer;
+    this.#report({
+      received: [{ group, topic, count, ...(this.#isAutomatic(processId) && { isUncounted: true }) }],
+    });
   }
 
   #isAutomatic(processId: string): boolean {
@@ -105,7 +115,6 @@ export class OutcomeTracker {
       ...(isUncounted && { isUncounted }),
     };
     if (isUncounted) this.automaticTopics.add(row.topic);
-    if (sent.records.some(({ key }) => key === null)) this.keylessTopics.add(row.topic);
     this.#open[status === 'open' ? 'add' : 'delete'](copy);
     this.#rows.set(batch, row);
     if (before?.status === status && before.copies === row.copies && before.count === row.count) return;

@@ -3,14 +3,7 @@
 import { describeError } from '#core/base/message.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
-import {
-  applyChange,
-  applyChanges,
-  findLaunched,
-  listActors,
-  toProperties,
-} from '#core/lab-api/experiment/experiment-clients.ts';
-import type { SettingChange } from '#core/lab-api/experiment/experiment-contract.ts';
+import { applyChange, findLaunched, listActors } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { MessageRef, StepAction, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -25,60 +18,47 @@ import { skipToSessionTimeout } from '../clients/skip-time.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
 import type { Lab } from '../lab.ts';
 import { giveList } from '../sandbox/producer-records.ts';
-import { describeKept } from './cut-lists.ts';
 import { listWaiting } from './lab-condition.ts';
 import { omitLabFields } from './record-calls.ts';
 import { isSameData } from './same-data.ts';
 
 /** The lab in which steps are performed, and what their letters and lists stand for there. */
-export interface Stage {
+export interface StepTarget {
   readonly lab: Lab;
   readonly calls: LabHandlers;
   /** Includes removed clients, whose transactions and messages can outlast them. */
   readonly clients: ReadonlyMap<string, LabProcess>;
   readonly lists: ReadonlyMap<string, readonly ListRecord[]>;
-  readonly changes: readonly SettingChange[];
-  /** Returns the settings that a client has in the original run at this step. */
-  findOriginal(letter: string): ProducerSettings | undefined;
 }
 
 /** Returns the waiting message that a step names, if it exists. */
-export function findMessage({ lab, clients }: Stage, wanted: MessageRef) {
+export function findMessage({ lab, clients }: StepTarget, wanted: MessageRef) {
   const process = clients.get(wanted.process)?.label;
   const waiting = listWaiting(lab, lab.recorder.tracker);
   return waiting.find(({ message }) => isSameData(message, { ...wanted, process }))?.hold.request;
 }
 
 /** @throws {LabError} If the step does not apply. */
-export async function performStep(stage: Stage, step: ExperimentStep): Promise<unknown> {
-  const { lab, calls } = stage;
+export async function performStep(target: StepTarget, step: ExperimentStep): Promise<unknown> {
+  const { lab, calls } = target;
   const { call, input } = step;
   const [letter = ''] = step.started;
   lab.processes.skipLabelsBefore(letter);
   for (const { name, replicas } of step.topics) if (replicas) lab.placements.set(name, replicas);
   const [actor = letter] = listActors(step);
-  const launched = findLaunched(step, stage.clients.get(actor)?.settings);
-  if (launched && step.numbering)
-    lab.processes.recordNumbers.adopt(applyChanges(launched, actor, stage.changes), step.numbering);
+  const launched = findLaunched(step, target.clients.get(actor)?.settings);
+  if (launched && step.numbering) lab.processes.recordNumbers.adopt(launched, step.numbering);
   switch (call) {
     case 'producers.start':
-      return calls[call](toSettings(stage, letter, input));
+      return calls[call](toSettings(letter, input));
     case 'sandbox.load': {
-      const producers = input.producers.map((each, index) =>
-        toSettings(stage, step.started[index] ?? '', each),
-      );
+      const producers = input.producers.map((each, index) => toSettings(step.started[index] ?? '', each));
       return calls[call]({ ...input, producers });
     }
-    case 'consumers.start': {
-      const { consumer, transactionalId } = toSettings(stage, letter, stage.findOriginal(letter));
-      const { groupId, isolation } = consumer ?? input;
-      const output = input.output && { ...input.output, transactionalId };
-      return calls[call]({ ...input, groupId, isolation, output });
-    }
     case 'clients.restore':
-      return restoreClient(stage, letter, input);
+      return restoreClient(target, letter, input);
     case 'producers.startSecondInstance':
-      return startSecondInstance(stage, letter, getClient(stage, input.process));
+      return startSecondInstance(target, letter, input);
     case 'topics.create':
       return step.origin === 'earlier' && lab.cluster.metadata.topic(input.topic) ? null : calls[call](input);
     case 'topics.rollSegment':
@@ -93,40 +73,42 @@ export async function performStep(stage: Stage, step: ExperimentStep): Promise<u
     case 'topics.cleanLog':
       return calls[call]({ ...input, isConfirmed: true } as never);
     case 'sandbox.unload':
-      return calls[call]({ processes: input.processes.flatMap((each) => stage.clients.get(each)?.id ?? []) });
+      return calls[call]({
+        processes: input.processes.flatMap((each) => target.clients.get(each)?.id ?? []),
+      });
     case 'faults.add':
-      return calls[call](toRule(stage, input));
+      return calls[call](toRule(target, input));
     case 'faults.remove': {
-      const rule = toRule(stage, input);
+      const rule = toRule(target, input);
       // A rule that applies once can be used up by now.
       const active = lab.faults.rules.find((each) => isSameData({ ...each.rule, process: undefined }, rule));
       return active && calls[call]({ id: active.id });
     }
     case 'faults.release':
     case 'faults.timeOut': {
-      const request = findMessage(stage, input.message);
+      const request = findMessage(target, input.message);
       if (request === undefined)
         throw labError('NO_SUCH_FRAME', labMessage('lab.rerun.noMessage', { api: input.message.api }));
       return calls[call]({ ...input, frame: request.frame } as never);
     }
     default:
-      return performOnClient(stage, step);
+      return performOnClient(target, step);
   }
 }
 
-function performOnClient(stage: Stage, action: StepAction): unknown {
-  const { lab, calls } = stage;
+function performOnClient(target: StepTarget, action: StepAction): unknown {
+  const { lab, calls } = target;
   const { call, input } = action;
   const handler = calls[call as keyof LabHandlers] as (input: unknown) => unknown;
   if (input === null || !('process' in input) || input.process === undefined) return handler(input);
-  const client = getClient(stage, input.process);
+  const client = getClient(target, input.process);
   const own = { ...input, process: client.id };
   const intent = {
     action: { call, input: { ...input, process: client.label } } as StepAction,
     processIds: [client.id],
   };
   if (call === 'producers.configure')
-    return handler({ ...own, settings: toSettings(stage, input.process, input.settings) });
+    return handler({ ...own, settings: toSettings(input.process, input.settings) });
   if (call === 'consumers.expireSession')
     return lab.recorder.record(intent, () => skipToSessionTimeout(lab, client));
   if (call === 'transactions.skipToTimeout') {
@@ -136,62 +118,65 @@ function performOnClient(stage: Stage, action: StepAction): unknown {
   if (call !== 'producers.setRecords' || input.records === undefined || 'template' in input.records)
     return handler(own);
   const { list, position } = input.records;
-  const records = stage.lists.get(list.id) ?? [];
-  const { name, reading, isCut } = describeKept(list, records);
+  const records = target.lists.get(list.id) ?? [];
+  const { name, reading, isCut } = list;
   return lab.recorder.record({ ...intent, listPosition: position }, async () => {
     await setRecords(lab, { process: client.id, count: input.count, perSecond: input.perSecond });
     await giveList(lab, client, records, { name, reading, position, ...(isCut && { isCut }) });
   });
 }
 
-function getClient({ clients }: Stage, letter: string): LabProcess {
+function getClient({ clients }: StepTarget, letter: string): LabProcess {
   const client = clients.get(letter);
   if (client === undefined) throw createNoProcessError(letter);
   return client;
 }
 
 /** The settings may come from a file, so they keep only what the sandbox's own dialogs can set. */
-function toSettings(
-  { changes }: Stage,
-  letter: string,
-  stored: ProducerSettings | undefined,
-): ProducerSettings {
-  const settings = parseClientSettings(stored && applyChanges(stored, letter, changes));
+function toSettings(letter: string, stored: ProducerSettings): ProducerSettings {
+  const settings = parseClientSettings(stored);
   if (settings === undefined) throw createNoProcessError(letter);
   return omitLabFields(settings);
 }
 
-function toRule(stage: Stage, { rule, process }: StepInput<'faults.add'>): FaultRule {
+function toRule(target: StepTarget, { rule, process }: StepInput<'faults.add'>): FaultRule {
   return process === undefined
     ? rule
-    : { ...rule, match: { ...rule.match, clientId: getClient(stage, process).clientId } };
+    : { ...rule, match: { ...rule.match, clientId: getClient(target, process).clientId } };
 }
 
 function restoreClient(
-  stage: Stage,
+  target: StepTarget,
   letter: string,
   { settings: stored, listPosition }: StepInput<'clients.restore'>,
 ) {
-  const { recorder, processes } = stage.lab;
-  const records = (stored.list && stage.lists.get(stored.list.id)) ?? [];
-  const settings = toSettings(stage, letter, {
-    ...stored,
-    list: stored.list && describeKept(stored.list, records),
-  });
+  const { recorder, processes } = target.lab;
+  const records = (stored.list && target.lists.get(stored.list.id)) ?? [];
+  const settings = toSettings(letter, stored);
   return recorder.record({ action: { call: 'clients.restore', input: { settings, listPosition } } }, () =>
     processes.addStopped({ settings, listPosition, records }),
   );
 }
 
 /** An instance with another transactional ID still begins where the first has committed, because it stands for the same program. */
-function startSecondInstance(stage: Stage, letter: string, first: LabProcess): unknown {
-  const { lab } = stage;
-  const had = toProperties(first.settings);
-  const wanted = toProperties(toSettings(stage, letter, stage.findOriginal(letter)));
-  const changes = Object.keys({ ...had, ...wanted })
-    .filter((key) => had[key] !== wanted[key] && (key !== 'transaction.timeout.ms' || key in wanted))
-    .map((key) => ({ key, value: wanted[key] ?? null }));
-  const settings = changes.reduce(applyChange, first.settings);
+function startSecondInstance(
+  target: StepTarget,
+  letter: string,
+  { process, changes = [] }: StepInput<'producers.startSecondInstance'>,
+): unknown {
+  const { lab } = target;
+  const first = getClient(target, process);
+  const { config, transactionalId, transactionTimeoutMs, consumer } = toSettings(
+    letter,
+    changes.reduce(applyChange, first.settings),
+  );
+  const settings = {
+    ...first.settings,
+    config,
+    transactionalId,
+    transactionTimeoutMs,
+    ...(consumer && { consumer }),
+  };
   const input = { process: first.label, ...(changes.length > 0 && { changes }) };
   const intent = {
     action: { call: 'producers.startSecondInstance', input },
@@ -201,6 +186,6 @@ function startSecondInstance(stage: Stage, letter: string, first: LabProcess): u
     const [from, to] = [lab.processes.get(first.id).settings.transactionalId, settings.transactionalId];
     if (from !== to && from !== null && to !== null) lab.processes.recordNumbers.copy(from, to);
     const checkpoint = from === to ? first.listCheckpoint : new Checkpoint(first.listCheckpoint.decided);
-    return startProcess(lab, settings, 'sandbox', checkpoint);
+    return startProcess(lab, settings, 'sandbox', { listCheckpoint: checkpoint, firstInstance: first });
   });
 }

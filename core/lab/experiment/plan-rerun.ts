@@ -1,29 +1,25 @@
 /** Prepares running an experiment again, while the lab and the source that has it still exist. */
+import { requireNonNull } from '#core/base/assert.ts';
 import type { Task } from '#core/base/task.ts';
+import { isSamePartition } from '#core/base/topic-partition.ts';
 import { IMPLEMENTED_PRODUCER_KEYS } from '#core/config/client/implemented-keys.ts';
 import { isWithinLimits } from '#core/lab-api/experiment/check-limits.ts';
-import type { Experiment } from '#core/lab-api/experiment/experiment.ts';
-import {
-  applyChanges,
-  findStepList,
-  listClients,
-  toProperties,
-} from '#core/lab-api/experiment/experiment-clients.ts';
-import type {
-  RerunChanges,
-  RerunOptions,
-  SettingChange,
-} from '#core/lab-api/experiment/experiment-contract.ts';
+import type { Changes, Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import { applyChanges, listClients, toProperties } from '#core/lab-api/experiment/experiment-clients.ts';
+import type { ChangeList, RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { Note, StoryText } from '#core/lab-api/views/story-views.ts';
 import type { LabClientOptions } from '../clients/lab-clients.ts';
 import { validateConfig } from '../clients/producers/validate-producer.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
+import type { Lab } from '../lab.ts';
 import type { Source, SourceExperiment } from '../sources/source.ts';
-import type { RerunPlan } from './rerun.ts';
-import { readRunResult } from './run-result.ts';
+import { listMoments } from '../views/moments/list-moments.ts';
+import { findNotedMoment } from '../views/story/noted-moment.ts';
+import type { Question, RerunPlan, StepNote } from './rerun.ts';
+import { readScript } from './script.ts';
 
 /** Returns a source's experiment, unless it exceeds the limits. */
 export async function readExperiment(source: Source, task: Task): Promise<SourceExperiment> {
@@ -31,28 +27,19 @@ export async function readExperiment(source: Source, task: Task): Promise<Source
   return 'missing' in found || isWithinLimits(found.experiment) ? found : { missing: 'tooLarge' };
 }
 
-/** @throws {LabError} CANNOT_CONTINUE without an experiment, or BAD_INPUT for a setting that its client rejects. */
-export async function planRerun(
+/**
+ * Returns a question about a source's experiment or, if that has one, about its base.
+ * @throws {LabError} CANNOT_CONTINUE without an experiment, or BAD_INPUT for a setting that its client rejects.
+ */
+export async function readQuestion(
   lab: LabClientOptions,
   source: Source,
-  { title, unticked, settings, transactionVersion, firstStop }: RerunOptions & { readonly title: string },
+  { unticked, settings, transactionVersion }: Omit<RerunOptions, 'firstStop'>,
   task: Task,
-): Promise<RerunPlan> {
+): Promise<Question> {
   const found = await readExperiment(source, task);
   if ('missing' in found) throw labError('CANNOT_CONTINUE', labMessage('lab.rerun.noExperiment'));
-  const { experiment } = found;
-  const steps = experiment.steps.flatMap((step, index) => {
-    if (unticked.includes(index + 1)) return [];
-    const isOverridden = step.call === 'lab.setTransactionVersion' && transactionVersion !== undefined;
-    return { number: index + 1, step: isOverridden ? { ...step, input: { transactionVersion } } : step };
-  });
-  const lists = new Map<string, readonly ListRecord[]>();
-  for (const list of steps.flatMap(({ step }) => findStepList(step) ?? []))
-    if (!lists.has(list.id))
-      lists.set(
-        list.id,
-        (await found.readList(list)).filter((record) => record !== null),
-      );
+  const experiment = found.experiment.base?.experiment ?? found.experiment;
   const versions = [
     experiment,
     ...experiment.steps.flatMap(({ call, input }) => (call === 'lab.setTransactionVersion' ? input : [])),
@@ -62,27 +49,78 @@ export async function planRerun(
     settings: await checkChanges(lab, experiment, settings),
     transactionVersion:
       was === undefined || transactionVersion === undefined ? null : { was, value: transactionVersion },
-    unticked: experiment.steps.flatMap((_, index) => (unticked.includes(index + 1) ? index + 1 : [])),
   };
-  const { topics } = await readRunResult(source, experiment, task);
-  const used = new Set(steps.flatMap(({ step }) => step.topics.map(({ name }) => name)));
+  const isChanged = changes.settings.length > 0 || changes.transactionVersion !== null;
   return {
-    title,
-    experiment,
-    transactionVersion: transactionVersion ?? experiment.transactionVersion,
-    steps,
-    lists,
-    changes,
-    firstStop,
-    original: { topics: topics.filter(({ topic }) => used.has(topic)) },
+    ...(await readScript(experiment, found.readList)),
+    unticked,
+    changes: isChanged ? changes : undefined,
   };
 }
 
+/**
+ * Returns the recording to play: the source's own, or that of a simulated run with the user's corrections and changes.
+ * @throws {LabError} As `readQuestion` does, and CANNOT_CONTINUE if the simulated run cannot be completed.
+ */
+export async function planRerun(
+  lab: Lab,
+  source: Source,
+  { title, notes, firstStop, ...options }: RerunOptions & Pick<StoryText, 'title' | 'notes'>,
+  task: Task,
+  signal?: AbortSignal,
+): Promise<RerunPlan> {
+  const question = await readQuestion(lab, source, options, task);
+  const { experiment, lists, changes, unticked } = question;
+  const stepNotes = notes.flatMap((note) => toStepNote(note, experiment.steps, source) ?? []);
+  if (!changes && unticked.length === 0)
+    return { title, experiment, lists, firstStop, notes: stepNotes, isOriginal: true };
+  const answer = await requireNonNull(lab.simulate, 'a simulator')(question, signal);
+  if ('failure' in answer) throw labError('CANNOT_CONTINUE', answer.failure);
+  const { base, changed, slide } = answer;
+  const recording = changed?.recording ?? base;
+  const originalNumbers =
+    changed?.recording.numbers.map((number) => base.numbers[number - 1] ?? 1) ?? base.numbers;
+  const findNumber = (original: number) => originalNumbers.findLastIndex((each) => each <= original) + 1;
+  const plan = {
+    title,
+    experiment: recording.experiment,
+    lists: recording.lists,
+    firstStop: findNumber(firstStop - 1) + 1,
+    notes: stepNotes.flatMap((note) =>
+      unticked.includes(note.number) ? [] : { ...note, number: Math.max(1, findNumber(note.number)) },
+    ),
+    isOriginal: false,
+  };
+  if (!changed || !changes) return plan;
+  // An export has the lists of both runs, and one list can be cut differently in each.
+  const createId = () => lab.platform.random.nextBytes(8).toString('hex');
+  const own = await readScript(base.experiment, async ({ id }) => base.lists.get(id) ?? [], createId);
+  const { numbers } = changed.recording;
+  return { ...plan, comparison: { base: own, changes, numbers, slide, digest: changed.digest } };
+}
+
+/** Gives a note to the step during which its moment began, or its record was stored. Returns undefined for a record that no step stored. */
+function toStepNote(note: Note, steps: readonly ExperimentStep[], { state }: Source): StepNote | undefined {
+  const seq =
+    'seq' in note
+      ? note.seq
+      : state?.history.partitions
+          .list(note.endSeq === undefined ? state.at : note.endSeq - 1)
+          .find((partition) => isSamePartition(partition, note))
+          ?.copies.findLast(
+            ({ append }) => append.baseOffset <= note.offset && note.offset <= append.lastOffset,
+          )?.seq;
+  const number = steps.findLastIndex((step) => step.seq < (seq ?? 0)) + 1;
+  if (seq === undefined || (number === 0 && !('seq' in note))) return undefined;
+  const moment = state && findNotedMoment(listMoments(state.history), seq);
+  return { number: Math.max(1, number), text: note.text, moment: moment?.name };
+}
+
 /** Returns the changes that change something, each with the value that it replaces. */
-async function checkChanges(lab: LabClientOptions, { steps }: Experiment, all: readonly SettingChange[]) {
+async function checkChanges(lab: LabClientOptions, { steps }: Experiment, all: Changes['settings']) {
   const clients = listClients(steps);
   const changes = [...new Map(all.map((each) => [`${each.process} ${each.key}`, each])).values()];
-  const checked: RerunChanges['settings'][number][] = [];
+  const checked: ChangeList['settings'][number][] = [];
   for (const change of changes) {
     const { process, key, value } = change;
     const own = clients.filter((each) => each.process === process);

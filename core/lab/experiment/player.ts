@@ -1,60 +1,53 @@
 import { repeat, sleep } from '#core/base/clock.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
-import { PRESENT } from '#core/history/timeline.ts';
+import { Task } from '#core/base/task.ts';
+import type { Seq } from '#core/history/timeline.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
-import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
-import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
+import type { Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
-import { isSameOutcome, NO_OUTCOME, renameClients } from '#core/lab-api/experiment/outcome.ts';
-import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { LabProcess } from '../clients/producers/lab-process.ts';
-import { describeFailure } from '../describe-failure.ts';
+import type { StoryStep } from '#core/lab-api/views/story-views.ts';
+import { inheritStepNote } from '../export/drafts.ts';
 import type { Lab } from '../lab.ts';
-import { createPresentState } from '../sources/lab-state.ts';
-import { toProcessView } from '../views/process-views.ts';
+import { listMoments } from '../views/moments/list-moments.ts';
+import { toResultStep } from '../views/story/result-step.ts';
 import { AutoSends } from './auto-sends.ts';
-import { lacksRecords } from './cut-lists.ts';
-import { Judge } from './judge.ts';
-import { hasIsrsOf, listWaiting, measureLogs } from './lab-condition.ts';
-import { findMessage, performStep, type Stage } from './perform-step.ts';
-import type { PlannedStep, Rerun, RerunPlan } from './rerun.ts';
+import { hasIsrsOf, isIdle, isOverfull, listWaiting } from './lab-condition.ts';
+import { type Begun, Performer } from './performer.ts';
+import { type Rerun, type RerunPlan, toChanges } from './rerun.ts';
+import { digestFindings, listFindings } from './result/findings.ts';
+import { Ledger } from './result/ledger.ts';
+import { readResult } from './result/read-result.ts';
+import { createOwnSlide } from './result/result-slide.ts';
 import { isSameData } from './same-data.ts';
-import { POLL_MS, StepWaiter } from './step-waiter.ts';
+import { StepChecker } from './step-checker.ts';
+import { adoptTopics } from './step-topics.ts';
+import { StepWaiter } from './step-waiter.ts';
 
-/** An experiment from a file can turn retention off and start an auto-send. */
-const LOG_LIMIT = { bytes: 2 ** 30, checkMs: 500 };
-/** The commands that a client offers only in some states, by the name under which it offers them. */
-const OFFERS: { readonly [call: string]: string } = {
-  'producers.begin': 'begin',
-  'producers.send': 'send',
-  'producers.sendTombstone': 'send',
-  'producers.flush': 'send',
-  'producers.commit': 'commit',
-  'producers.abort': 'abort',
-};
-
-/** A recorded step that has begun in this lab. See `RecorderListener`. */
-type Begun = Promise<readonly string[] | null>;
+const LOG_CHECK_MS = 500;
 
 /**
- * Plays an experiment in an empty lab, one step at a time. The lab's recorder records this run like any
- * other, and tells the player of every step and outcome. After a step, the player waits for conditions: the lab has settled, and has
- * the original's outcome, waiting messages and ISRs. If the user did not wait that long in the original, it waits only for the
- * outcome so far.
+ * Plays a recording in an empty lab, one step at a time. The lab's recorder records this run like any other. After a step, the player waits
+ * for conditions: the lab has settled, and has the recorded outcome, waiting messages, ISRs and metadata. If the recording did not wait
+ * that long, it waits only for the outcome so far.
  */
 export class Player implements Rerun {
   readonly plan: RerunPlan;
   isStopped = false;
+  resultStep: StoryStep | undefined;
   readonly #lab: Lab;
-  readonly #stage: Stage;
-  readonly #clients = new Map<string, LabProcess>();
+  readonly #steps: readonly ExperimentStep[];
+  readonly #performer: Performer;
+  readonly #ledger: Ledger;
   readonly #autoSends: AutoSends;
-  readonly #judge: Judge;
+  readonly #checker: StepChecker;
   readonly #waiter: StepWaiter;
+  /** The position after which each played step began. */
+  readonly #seqs: Seq[] = [];
   #playing: Promise<void> | undefined;
-  /** Set while the player calls a handler, which tells the recorder at once. */
-  #own: { begun?: Begun } | undefined;
+  /** The number of the user's own commands, also after the end. */
+  #addedCount = 0;
   /** True while the outcomes belong to a command of the user's own. */
   #isAside = false;
   #isOverfull = false;
@@ -64,49 +57,50 @@ export class Player implements Rerun {
   constructor(lab: Lab, calls: LabHandlers, plan: RerunPlan) {
     this.plan = plan;
     this.#lab = lab;
-    this.#autoSends = new AutoSends(lab.clock, this.#clients, plan.experiment.steps);
-    this.#judge = new Judge(plan);
-    this.#waiter = new StepWaiter(lab, {
-      plan,
-      isActive: () => this.#isActive,
-      isLikelyDifferent: () => this.#isLikelyDifferent,
-      toLetter: this.#toLetter,
+    this.#steps = plan.experiment.steps;
+    this.#ledger = new Ledger(lab);
+    this.#checker = new StepChecker(plan.experiment);
+    this.#performer = new Performer(lab, calls, plan, {
+      onOtherStep: (step, begun) => this.#onOtherStep(step, begun),
+      onOutcome: (change) => this.#checker.observe(change, !this.#isAside),
     });
-    const originals = listClients(plan.experiment.steps);
-    this.#stage = {
-      lab,
-      calls,
-      clients: this.#clients,
-      lists: plan.lists,
-      changes: plan.changes.settings,
-      findOriginal: (letter) =>
-        originals.findLast(({ process, index }) => process === letter && index < (this.#next?.number ?? 0))
-          ?.settings,
-    };
-    lab.recorder.listener = {
-      onStep: (step, begun) => this.#onStep(step, begun),
-      onOutcome: (change) => this.#onOutcome(change),
-    };
-    lab.scope.add(repeat(lab.clock, LOG_LIMIT.checkMs, () => this.#limitLogs()));
+    this.#autoSends = new AutoSends(lab.clock, this.#performer.clients);
+    this.#waiter = new StepWaiter(this.#performer, {
+      steps: this.#steps,
+      isActive: () => this.#isActive,
+      hasDeviated: () => this.#hasDeviated,
+    });
+    lab.scope.add(repeat(lab.clock, LOG_CHECK_MS, () => this.#limitLogs()));
     this.#run(async () => {
       while (this.#isActive && (this.#next?.number ?? Infinity) < plan.firstStop) await this.#play();
     });
   }
 
   describe(): RerunView {
-    const { title, changes, experiment } = this.plan;
     return {
-      title,
-      changes: { ...changes, addedCount: this.#judge.addedCount },
-      omissions: experiment.omissions,
-      stepCount: experiment.steps.length,
-      played: [...this.#judge.played],
+      title: this.plan.title,
+      omissions: this.plan.experiment.omissions,
+      stepCount: this.#steps.length,
+      addedCount: this.#addedCount,
+      played: [...this.#checker.played],
       next: this.#next ?? null,
       isBusy: this.#playing !== undefined,
-      processIds: Object.fromEntries([...this.#clients].map(([letter, { id }]) => [letter, id])),
+      processIds: Object.fromEntries([...this.#performer.clients].map(([letter, { id }]) => [letter, id])),
       newTimeout: this.#newTimeout,
       end: this.#end,
     };
+  }
+
+  readBase(): Experiment['base'] {
+    const { comparison } = this.plan;
+    if (!comparison || !this.#end || this.#addedCount > 0) return undefined;
+    const { base, numbers, changes } = comparison;
+    const own = this.#lab.recorder.read().steps;
+    const steps = base.experiment.steps.map((step, index) => {
+      const seq = this.#seqs[numbers.findIndex((number) => number > index)] ?? this.#end?.seq ?? 0;
+      return { ...step, seq, topics: adoptTopics(step.topics, own, seq) };
+    });
+    return { experiment: { ...base.experiment, steps }, changes: toChanges(changes) };
   }
 
   async next(number: number): Promise<void> {
@@ -117,235 +111,169 @@ export class Player implements Rerun {
 
   stop(): void {
     this.isStopped = true;
+    this.#ledger.close();
     this.#autoSends.release();
-    this.#lab.recorder.listener = undefined;
     this.#lab.bus.publish('rerun.changed', {});
   }
 
-  get #next(): PlannedStep | undefined {
-    return this.plan.steps[this.#judge.played.length];
+  get #next(): NonNullable<RerunView['next']> | undefined {
+    const { length } = this.#checker.played;
+    const step = this.#steps[length];
+    return step && { number: length + 1, step };
   }
 
   get #isActive(): boolean {
     return !this.isStopped && !this.#lab.isStopped;
   }
 
-  get #isLikelyDifferent(): boolean {
-    return this.#judge.isChanged || this.#judge.verdict !== 'same';
+  get #hasDeviated(): boolean {
+    return this.#addedCount > 0 || this.#newTimeout !== null || this.#checker.hasDeviated;
   }
 
   #limitLogs(): void {
-    if (this.#isOverfull || !this.#isActive || measureLogs(this.#lab) <= LOG_LIMIT.bytes) return;
+    if (this.#isOverfull || !this.#isActive || !isOverfull(this.#lab)) return;
     this.#isOverfull = true;
     for (const client of this.#lab.processes.all()) void client.kill();
   }
 
   #run(play: () => Promise<void>): void {
-    const { bus, clock, history, stateReporter } = this.#lab;
+    const { bus, clock } = this.#lab;
     // A step that the user or a timer has begun arrives during an event, which must reach its other subscribers first.
     this.#playing = sleep(clock, 0)
       .then(() => bus.publish('rerun.changed', {}))
       .then(play)
+      .then(() => (this.#isActive && this.#next === undefined ? this.#finish() : undefined))
       .finally(() => {
         this.#playing = undefined;
-        if (!this.#isActive) return;
-        if (this.#next === undefined) {
-          this.#autoSends.release();
-          this.#judge.compareFates();
-          stateReporter.flush();
-          this.#end = { verdict: this.#judge.verdict, seq: history.last };
-        }
-        bus.publish('rerun.changed', {});
+        if (this.#isActive) bus.publish('rerun.changed', {});
       });
   }
 
-  #toLetter = (label: string): string | undefined =>
-    [...this.#clients].findLast(([, client]) => client.label === label)?.[0];
-
-  #onOutcome(change: Partial<Outcome>): void {
-    if (this.#isAside) return;
-    const { cluster, recorder } = this.#lab;
-    this.#judge.hasKeylessRecords ||= [...recorder.tracker.keylessTopics].some(
-      (topic) => cluster.metadata.partitions(topic).length > 1,
+  /** Ends on the comparison if this run's own result is the predicted one, and otherwise on that result. */
+  async #finish(): Promise<void> {
+    const lab = this.#lab;
+    const { comparison, experiment, isOriginal } = this.plan;
+    lab.stateReporter.flush();
+    const seq = lab.history.last;
+    const { hasRecordedSum } = this.#checker;
+    const reading = readResult(lab, this.#ledger, this.#performer.toLetter, new Task({ clock: lab.clock }));
+    this.#autoSends.release();
+    const result = await reading;
+    const findings = listFindings(result);
+    const isAsExpected = comparison ? digestFindings(findings) === comparison.digest : hasRecordedSum;
+    const remarks = isAsExpected ? (isOriginal ? (['repeated'] as const) : []) : (['deviated'] as const);
+    const own = createOwnSlide(
+      { result, findings },
+      { changes: comparison?.changes, omissions: experiment.omissions, remarks },
     );
-    this.#judge.observe(renameClients(change, this.#toLetter), this.#playing !== undefined);
+    const predicted = comparison?.slide;
+    const quotedTopics = [...own.quotedTopics, ...(predicted?.quotedTopics ?? [])];
+    const slide = predicted && isAsExpected ? predicted : { ...own, quotedTopics };
+    const { en, ko } = slide.text;
+    this.resultStep = toResultStep(slide, lab.history, seq);
+    this.#end = { seq, isAsExpected, headline: { en: en.headline, ko: ko.headline } };
   }
 
-  #onStep(step: ExperimentStep, begun: Begun): void {
-    const next = this.#next;
-    if (this.#own) this.#own.begun = begun;
-    if (this.#own || next === undefined) return;
-    if (this.#playing === undefined && this.#isSameAction(step, next.step)) {
+  #onOtherStep(step: ExperimentStep, begun: Begun): void {
+    const next = this.#isActive ? this.#next : undefined;
+    if (next && this.#playing === undefined && this.#isSameAction(step, next.step)) {
       this.#isAside = false;
-      this.#judge.beginStep();
-      this.#judge.hasLackedRecords ||= this.#lacksRecords(next.step);
-      this.#autoSends.begin(next.step);
+      this.#begin(next.step);
       this.#run(() => this.#play(begun));
     } else if (step.origin === 'timer') {
-      this.#newTimeout ??= { number: next.number, step };
-      this.#judge.hasOtherTiming = true;
+      if (next) this.#newTimeout ??= { number: next.number, step };
       void sleep(this.#lab.clock, 0).then(() => this.#lab.bus.publish('rerun.changed', {}));
     } else if (step.call !== 'faults.startStepping' || !step.input.isTurn) {
       const wasAside = this.#isAside;
       this.#isAside = this.#playing === undefined;
-      this.#judge.addedCount++;
+      this.#addedCount++;
       // The user's own auto-send must flow.
       if (step.call === 'producers.startAuto') this.#autoSends.release();
       void begun.then((started) => {
         if (started !== null) return;
-        this.#judge.addedCount--;
+        this.#addedCount--;
         this.#isAside &&= wasAside;
       });
     }
   }
 
-  /** Returns true if a step of this lab does what a step of the original does. One that starts a changed client does not. */
-  #isSameAction(step: ExperimentStep, original: ExperimentStep): boolean {
+  /** Returns true if a step of this lab does what a step of the recording does. */
+  #isSameAction(step: ExperimentStep, recorded: ExperimentStep): boolean {
     const rename = (key: string, value: unknown) =>
-      key === 'process' ? this.#toLetter(String(value)) : value;
+      key === 'process' ? this.#performer.toLetter(String(value)) : value;
     return (
-      step.call === original.call &&
-      isSameData(JSON.parse(JSON.stringify(step.input, rename)), original.input) &&
-      (original.started.length === 0 || this.plan.changes.settings.length === 0)
+      step.call === recorded.call &&
+      isSameData(JSON.parse(JSON.stringify(step.input, rename)), recorded.input)
     );
+  }
+
+  #begin(step: ExperimentStep): void {
+    this.#seqs[this.#checker.played.length] = this.#lab.history.last;
+    this.#autoSends.begin(step);
+    this.#checker.beginStep();
   }
 
   /** @param begun Set if the user or a timer has already begun the step. */
   async #play(begun?: Begun): Promise<void> {
-    const planned = this.#next as PlannedStep;
-    const { number, step } = planned;
-    if (this.#isOverfull) {
-      const reason = labMessage('lab.rerun.overfull');
-      this.#judge.played.push({ number, step, outcome: NO_OUTCOME, status: 'skipped', reason });
-      return;
-    }
-    const outOfSync = this.plan.steps[this.#judge.played.length - 1]?.step.outOfSync;
-    if (!this.#judge.isChanged && !hasIsrsOf(this.#lab, outOfSync)) this.#judge.hasOtherTiming = true;
-    this.#judge.expect(step);
+    const { number, step } = this.#next as NonNullable<RerunView['next']>;
+    const performer = this.#performer;
+    this.#checker.expect(step);
     let reason: Message | undefined;
-    if (begun === undefined) {
+    if (begun !== undefined) await performer.adopt(step, begun);
+    else if (!this.#isOverfull) {
       this.#isAside = false;
       // This wait cannot have taken longer than the step before.
-      await this.#waiter.waitUntil(number - 2, () => this.#applies(step));
-      this.#autoSends.begin(step);
-      this.#judge.beginStep();
-      if (this.#isActive) reason = await this.#perform(step);
-    } else this.#adopt(step, await Promise.race([begun, this.#whenStarted(step)]));
-    const isUnneeded =
-      reason !== undefined && this.#isOptional(step) && isSameOutcome(step.outcome, NO_OUTCOME);
-    if (!(await this.#settle(planned))) {
-      this.#waiter.hasStalled = true;
-      if (!this.#judge.isChanged) reason ??= labMessage('lab.rerun.stalled');
-    }
-    if (!this.#isActive) return;
-    if (this.#isOverfull) return this.#play();
-    const busy = this.#lab.recorder.findBusy()?.flatMap((label) => this.#toLetter(label) ?? []) ?? [];
-    this.#judge.endStep(planned, isUnneeded ? undefined : reason, isUnneeded, busy);
-    this.#judge.noteDeviations(this.#autoSends.listDeviations(step));
-    this.#autoSends.release(step);
-  }
-
-  /** Returns true for a message, which the other protocol may lack, and for a consumer's commit, which markers alone can make available. */
-  #isOptional({ call, input }: ExperimentStep): boolean {
-    if (call !== 'producers.commit') return input !== null && 'message' in input;
-    return this.#clients.get(input.process)?.settings.consumer?.role === 'consumer';
-  }
-
-  /** Returns false while a step's client does not offer its command, or its message does not wait. */
-  #applies({ call, input }: ExperimentStep): boolean {
-    if (call === 'faults.release' || call === 'faults.timeOut')
-      return findMessage(this.#stage, input.message) !== undefined;
-    const letter = input !== null && 'process' in input ? input.process : undefined;
-    const client = this.#lab.history.processes.find(this.#clients.get(letter ?? '')?.id ?? '', PRESENT);
-    const offer = OFFERS[call];
-    if (offer === undefined || client === undefined) return true;
-    return toProcessView(client, createPresentState(this.#lab)).availableCommands.some(
-      (each) => each === offer,
-    );
-  }
-
-  #lacksRecords(step: ExperimentStep): boolean {
-    return lacksRecords(step, this.#clients.get(listActors(step)[0] ?? ''));
-  }
-
-  /** Begins a step, and returns the reason if it does not apply. A call that waits for a message or a broker continues. */
-  async #perform(step: ExperimentStep): Promise<Message | undefined> {
-    if (this.#lacksRecords(step)) {
-      this.#judge.hasLackedRecords = true;
-      return labMessage('lab.rerun.cutList');
-    }
-    const { result, begun } = this.#asOwn(() => performStep(this.#stage, step));
-    const failure = result.then(
-      () => undefined,
-      (error: unknown) => describeFailure(error).localizable.message,
-    );
-    const started = await Promise.race([begun ?? null, this.#whenStarted(step)]);
-    this.#adopt(step, started);
-    return started === null ? failure : undefined;
-  }
-
-  /** Resolves soon for a client's call, which a waiting message can keep open. The lab refuses one at once. */
-  #whenStarted({ call }: ExperimentStep): Begun {
-    const canWait = call in OFFERS || call === 'producers.killInTransaction';
-    return new Promise((resolve) => canWait && this.#lab.clock.schedule(POLL_MS, () => resolve([])));
-  }
-
-  #asOwn<Result>(call: () => Result): { readonly result: Result; readonly begun?: Begun } {
-    const own = {};
-    this.#own = own;
-    const result = call();
-    this.#own = undefined;
-    return { result, ...own };
-  }
-
-  /** Gives the letters of a step to the clients that it has started. */
-  #adopt(step: ExperimentStep, processIds: readonly string[] | null): void {
-    for (const [index, letter] of step.started.entries()) {
-      const client = this.#lab.processes.all().find(({ id }) => id === processIds?.[index]);
-      this.#clients.delete(letter);
-      if (client) this.#clients.set(letter, client);
+      await this.#waiter.waitUntil(number - 2, () => performer.applies(step));
+      this.#begin(step);
+      if (performer.lacksRecords(step)) reason = labMessage('lab.rerun.cutList');
+      else if (this.#isActive) reason = await performer.perform(step);
     }
     this.#autoSends.hold(step);
+    const isUnneeded = reason !== undefined && performer.isOptional(step);
+    if (!this.#isOverfull && !(await this.#settle(step, number - 1))) {
+      this.#waiter.hasStalled = true;
+      reason ??= labMessage('lab.rerun.stalled');
+    }
+    if (!this.#isActive) return;
+    if (this.#isOverfull) this.#checker.endStep(step, labMessage('lab.rerun.overfull'));
+    else this.#checker.endStep(step, isUnneeded ? undefined : reason, isUnneeded);
+    this.#autoSends.release(step);
+    this.#inheritNotes(number);
   }
 
   /** Waits for the end of a step. Returns false if the lab is still busy after the player's patience. */
-  async #settle({ number, step }: PlannedStep): Promise<boolean> {
+  async #settle(step: ExperimentStep, index: number): Promise<boolean> {
     const lab = this.#lab;
-    const hasWaiting = () => listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length;
+    const { tracker } = lab.recorder;
     const hasIsrs = () => hasIsrsOf(lab, step.outOfSync);
+    const hasCondition = () =>
+      listWaiting(lab, tracker).length >= step.waiting.length &&
+      hasIsrs() &&
+      // The result also has what the consumers of an auto-send receive.
+      (index < this.#steps.length - 1 || step.busy !== undefined || isIdle(lab, tracker));
     let isBehind = false;
     const hasSettled = await this.#waiter.waitUntil(
-      number - 1,
-      (isQuiet, blocked) => {
-        if (this.#deliverUnnamed(step)) return false;
+      index,
+      (isQuiet) => {
+        if (this.#performer.deliverUnnamed(index)) return false;
         this.#autoSends.advance(step, isQuiet);
-        isBehind = this.#autoSends.isBehind(step, blocked);
-        return isQuiet && !isBehind && this.#judge.hasOutcomeOf(step) && hasWaiting() && hasIsrs();
+        isBehind = this.#autoSends.isBehind(step) || this.#performer.awaitsMetadata(step);
+        return isQuiet && !isBehind && this.#checker.hasOutcomeOf(step) && hasCondition();
       },
       // The controller takes seconds to notice a paused or lagging broker, and nothing is busy meanwhile.
-      () => !isBehind && (hasIsrs() || (this.#isLikelyDifferent && !step.outOfSync)),
+      () => !isBehind && (hasIsrs() || (this.#hasDeviated && !step.outOfSync)),
     );
     return hasSettled && !isBehind;
   }
 
-  /** Delivers a stepped message that the original did not have here and that no later step names. Returns true if there was one. */
-  #deliverUnnamed({ waiting }: ExperimentStep): boolean {
-    const later = this.plan.steps
-      .slice(this.#judge.played.length + 1)
-      .flatMap(({ step: { input } }) => (input !== null && 'message' in input ? input.message : []));
-    const isNamed = ({ process, api, phase }: MessageRef) =>
-      [...waiting, ...later].some(
-        (each) => each.process === this.#toLetter(process) && each.api === api && each.phase === phase,
-      );
-    const { hold } =
-      listWaiting(this.#lab, this.#lab.recorder.tracker).find(
-        ({ hold: { fault }, message }) =>
-          fault.isStep && this.#toLetter(message.process) && !isNamed(message),
-      ) ?? {};
-    if (hold)
-      this.#asOwn(() =>
-        this.#stage.calls['faults.release']({ frame: hold.request.frame, outcome: 'released' }),
-      );
-    return hold !== undefined;
+  /** Pins the notes of a step that has ended to the same moment as before, or else to its last one. */
+  #inheritNotes(number: number): void {
+    const { history } = this.#lab;
+    for (const { text, moment: name } of this.plan.notes.filter((note) => note.number === number)) {
+      const moments = listMoments(history);
+      const own = moments.filter(({ startSeq }) => startSeq > (this.#seqs[number - 1] ?? 0));
+      const moment = own.find((each) => each.name === name) ?? moments.at(-1);
+      ignoreDiskError(() => inheritStepNote(this.#lab, { seq: moment?.startSeq ?? history.last, text }));
+    }
   }
 }

@@ -1,4 +1,5 @@
 import { isExternalProcess } from '#core/base/external-process.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { Entry } from '#core/history/entry.ts';
 import {
   EXPERIMENT_LIMITS,
@@ -31,7 +32,7 @@ import {
   listWaiting,
 } from './lab-condition.ts';
 import { type OutcomeListener, OutcomeTracker } from './outcome-tracker.ts';
-import { dateTopics, listTopicNames, mergeTopics, toCreation } from './step-topics.ts';
+import { dateTopics, listClientTopics, listTopicNames, mergeTopics, toCreation } from './step-topics.ts';
 
 type OwnRecords = StepInput<'producers.setRecords'>['records'];
 
@@ -113,6 +114,7 @@ export class Recorder {
       transactionVersion: this.#start?.transactionVersion ?? 2,
       steps: [...setUp, ...this.#steps].flatMap((step) => (this.#running.has(step) ? [] : { ...step })),
       omissions: [...this.#omissions],
+      countsReceived: true,
     };
   }
 
@@ -150,14 +152,21 @@ export class Recorder {
     return busy.length + this.#running.size > 0 ? busy : undefined;
   }
 
+  /** True until the lab's own commands have returned. A client's call does not count. */
+  get hasRunningCommand(): boolean {
+    return this.#running.size > 0;
+  }
+
   /** Notes something that running the experiment again would not repeat. */
   omit(omission: Omission): void {
     this.#omissions.add(omission);
   }
 
-  /** Reads the history's new entries. */
-  catchUp(): void {
+  /** Reads an event that the history has just received, and its entries. */
+  handle({ type, data }: AnyEvent): void {
     if (this.#start === undefined) return;
+    if (type === 'process.polled') this.tracker.addReceived(data.process, data.recordCount);
+    if (type === 'frame.exchanged' && data.api === 'Metadata') this.#onMetadata(data.clientId);
     const entries = this.#lab.history.listEntriesAfter(this.#lastEntry);
     this.#lastEntry = entries.at(-1) ?? this.#lastEntry;
     for (const entry of entries) {
@@ -195,6 +204,14 @@ export class Recorder {
       for (const letter of change.fenced ?? []) this.#onFenced(letter);
       this.listener?.onOutcome(change);
     });
+  }
+
+  /** Notes when a client learns of added partitions, because it sends keys to other partitions from then on. */
+  #onMetadata(clientId: string | null): void {
+    const processId = this.#lab.processes.findProcessId(clientId) ?? '';
+    const step = this.#steps.at(-1);
+    if (this.tracker.stale.delete(processId) && step && this.#isRecording)
+      step.refreshed = [...new Set([...(step.refreshed ?? []), toProcessLabel(processId)])];
   }
 
   /** Gives the previous step what an auto-send committed while its successor was starting, because the player performs a step before it sends. */
@@ -342,6 +359,10 @@ export class Recorder {
     for (const id of ids) this.tracker.clients.add(id);
     for (const { id } of created) this.#createdTopics.add(id);
     this.#followAutoSend(step, processIds);
+    if (step.call === 'topics.grow')
+      for (const client of processes.all())
+        if (!hasEnded(client) && listClientTopics(client.settings).includes(step.input.topic))
+          this.tracker.stale.add(client.id);
     step.started = ids.map((id) => toProcessLabel(id));
     if (!this.#steps.includes(step)) return ids;
     if (clients.some(({ settings }) => settings.transactionsPerSecond > 0)) this.omit('autoSend');
@@ -387,7 +408,7 @@ export class Recorder {
   #remove(step: OpenStep): void {
     const index = this.#steps.indexOf(step);
     if (index < 0) return;
-    const { outcome, autoSends, waiting, outOfSync, busy } = step;
+    const { outcome, autoSends, waiting, outOfSync, busy, refreshed } = step;
     const previous = this.#steps[index - 1];
     this.#steps.splice(index, 1);
     if (previous)
@@ -397,6 +418,7 @@ export class Recorder {
         autoSends: continueAutoSends(previous.autoSends, autoSends),
         outOfSync,
         busy,
+        ...(refreshed && { refreshed: [...new Set([...(previous.refreshed ?? []), ...refreshed])] }),
       });
     // The player keeps following the tracker.
     else if (this.#steps.length === 0 && this.listener === undefined) this.clear();

@@ -1,33 +1,72 @@
-/** An experiment that a temporary lab plays. */
-import type { Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
-import type { RerunChanges, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
-import type { RunResult } from '#core/lab-api/experiment/run-result.ts';
-import type { ListRecord } from '#core/lab-api/records/record-list.ts';
+/** A question about an experiment, its answer, and the run that a temporary lab plays. */
+import type { Message } from '#core/base/message.ts';
+import type { Changes, Experiment } from '#core/lab-api/experiment/experiment.ts';
+import type { ChangeList, PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { MomentName } from '#core/lab-api/views/moment-views.ts';
+import type { StoryStep } from '#core/lab-api/views/story-views.ts';
+import type { ResultSlide } from './result/result-slide.ts';
+import type { Script } from './script.ts';
 
-/** A step with its number in the original. */
-export interface PlannedStep {
+/** What an experiment would do without some steps, and with some changes. */
+export interface Question extends Script {
+  /** The numbers of the steps to leave out, from 1. */
+  readonly unticked: readonly number[];
+  /** Undefined if nothing is changed. */
+  readonly changes: ChangeList | undefined;
+}
+
+/** What a lab recorded while it performed a script. */
+export interface Replayed extends Script {
+  /** For each step, the number of the script's step that was the latest when it began. */
+  readonly numbers: readonly number[];
+}
+
+/** The result of the simulated runs of a question. */
+export interface Answer {
+  /**
+   * - `same`, `differs`: how the changed run compares with the control or, without a change, the control with the stored outcomes.
+   * - `timing`: the control does not repeat the stored outcomes, or another seed gives another answer.
+   */
+  readonly verdict: 'same' | 'differs' | 'timing';
+  readonly slide: ResultSlide;
+  /** The steps of `base`. */
+  readonly played: readonly PlayedStep[];
+  /** The question's script or, if steps are unticked, the recording of the others. */
+  readonly base: Replayed;
+  /** The changed run, whose numbers are those of `base`, and the digest of its findings. */
+  readonly changed?: { readonly recording: Replayed; readonly digest: number };
+}
+
+/** Answers a question without disturbing the lab, or returns why its runs could not be completed. @throws {TaskCancelledError} */
+export type Simulator = (
+  question: Question,
+  signal?: AbortSignal,
+) => Promise<Answer | { readonly failure: Message }>;
+
+/** A note of the original run. */
+export interface StepNote {
   readonly number: number;
-  readonly step: ExperimentStep;
+  readonly text: string;
+  /** The moment that it was about, of which one step can have several. */
+  readonly moment: MomentName | undefined;
 }
 
-/** Everything that the temporary lab needs of the original run. */
-export interface RerunPlan {
+/** A recording that a temporary lab plays. */
+export interface RerunPlan extends Script {
   readonly title: string;
-  readonly experiment: Experiment;
-  /** At the first step. */
-  readonly transactionVersion: Experiment['transactionVersion'];
-  /** The ticked steps, with the transaction version that the user chose. */
-  readonly steps: readonly PlannedStep[];
-  readonly lists: ReadonlyMap<string, readonly ListRecord[]>;
-  readonly changes: Omit<RerunChanges, 'addedCount'>;
-  /** The logs of the original run. */
-  readonly original: RunResult;
+  /** The steps before this number are played at once. */
   readonly firstStop: number;
-}
-
-/** Returns the letters of the clients for which a plan changes a setting. */
-export function listChangedClients({ changes }: RerunPlan, setting: string): readonly string[] {
-  return changes.settings.flatMap(({ process, key }) => (key === setting ? process : []));
+  readonly notes: readonly StepNote[];
+  /** True if the recording is that of the original run itself. */
+  readonly isOriginal: boolean;
+  /** Set if the recording is that of a changed run. */
+  readonly comparison?: Pick<Replayed, 'numbers'> & {
+    readonly base: Script;
+    readonly changes: ChangeList;
+    /** The slide on which the run ends if its findings have this digest. */
+    readonly slide: ResultSlide;
+    readonly digest: number;
+  };
 }
 
 /** The progress and the controls of an experiment that is being played. */
@@ -35,8 +74,20 @@ export interface Rerun {
   readonly plan: RerunPlan;
   /** True once the user has closed it. A finished run keeps its result. */
   readonly isStopped: boolean;
+  /** The last step of its story, once it has ended. */
+  readonly resultStep: StoryStep | undefined;
   describe(): RerunView;
+  /** Returns what the lab's experiment stores as its `base`. */
+  readBase(): Experiment['base'];
   /** Performs the next step if it has this number, and resolves when no step is playing. */
   next(number: number): Promise<void>;
   stop(): void;
+}
+
+/** Returns changes without the values that they replace. */
+export function toChanges({ settings, transactionVersion }: ChangeList): Changes {
+  return {
+    settings: settings.map(({ was: _, ...change }) => change),
+    transactionVersion: transactionVersion?.value,
+  };
 }

@@ -19,12 +19,12 @@ export function listTopicNames(
     call === 'faults.add' || call === 'faults.remove'
       ? input.rule.match.topic
       : input && 'topic' in input && input.topic;
-  return [
-    named || [],
-    ...clients.map(({ settings }) =>
-      [settings.topic, settings.consumer?.topic ?? [], listNamedTopics(settings)].flat(),
-    ),
-  ].flat();
+  return [named || [], ...clients.map(({ settings }) => listClientTopics(settings))].flat();
+}
+
+/** Returns the topics that a client reads or writes. */
+export function listClientTopics(settings: ProducerSettings): readonly string[] {
+  return [settings.topic, settings.consumer?.topic ?? [], listNamedTopics(settings)].flat();
 }
 
 /** Returns the topics that have these names now. Those in `created` also get their replicas. */
@@ -67,4 +67,18 @@ export function toCreation(
     call: 'topics.create',
     input: { topic: name, partitions: Math.min(partitionCount, PARTITIONS_MAX), configs, replication },
   };
+}
+
+/** Returns the topics that have these names at a position of another run, whose steps are `steps`. */
+export function adoptTopics(
+  topics: ExperimentStep['topics'],
+  steps: readonly ExperimentStep[],
+  seq: number,
+): ExperimentStep['topics'] {
+  return topics.map((topic) => {
+    const uses = steps.flatMap((step) =>
+      step.topics.flatMap((each) => (each.name === topic.name ? { ...each, ...step } : [])),
+    );
+    return { ...topic, createdAtMs: (uses.findLast((use) => use.seq <= seq) ?? uses[0])?.createdAtMs ?? 0 };
+  });
 }

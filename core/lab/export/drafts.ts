@@ -158,6 +158,17 @@ export function inheritNotes(
     save(getVisitKey(lab), { ...text, description: text.description.slice(0, STORY_LIMITS.text) });
 }
 
+/** Adds a note of its original to a run that is played again, after any text at that position. @throws The disk's error. */
+export function inheritStepNote(lab: LabContext, { seq, text }: Extract<Note, { seq: number }>): void {
+  const key = getVisitKey(lab);
+  const empty = { key, title: '', description: '', notes: [], editedAtMs: 0, isExported: true };
+  const draft: Draft = listDrafts(lab.state).find((each) => each.key === key) ?? empty;
+  const earlier = draft.notes.find((note) => 'seq' in note && note.seq === seq);
+  const joined = (earlier ? `${earlier.text}\n\n${text}` : text).slice(0, STORY_LIMITS.text);
+  const notes = [...draft.notes.filter((note) => note !== earlier), { seq, text: joined }];
+  saveDraft(lab, { ...draft, notes: notes.slice(0, STORY_LIMITS.notes) });
+}
+
 /** Returns the notes on a snapshot's steps as paragraphs. A copy has none of those steps, so it shows these notes as a description. */
 export function joinStepNotes(notes: readonly Note[]): string {
   return notes

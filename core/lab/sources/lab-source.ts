@@ -2,6 +2,7 @@ import type { Task } from '#core/base/task.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
+import type { ListSetting } from '#core/lab-api/records/list-setting.ts';
 import {
   isNoteOfRun,
   isStepWithin,
@@ -20,7 +21,7 @@ import { createTransactionReader } from '../export/transaction-reader.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { createDemoRunFinder } from '../views/story/noted-moment.ts';
 import { projectStory } from '../views/story/project-story.ts';
-import { appendResultStep, readResultStep } from '../views/story/result-step.ts';
+import { appendResultStep } from '../views/story/result-step.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { requireCapability } from './cluster.ts';
 import { createPresentState } from './lab-state.ts';
@@ -66,7 +67,11 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
       if (fetcher) return { missing: 'remote' };
       const experiment = lab.recorder.read();
       if (experiment.steps.length === 0) return { missing: 'empty' };
-      return { experiment, readList: (list) => lab.processes.loadKeptRecords(list) };
+      const base = lab.rerun?.readBase();
+      return {
+        experiment: { ...experiment, ...(base && { base }) },
+        readList: (list) => readList(lab, list),
+      };
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
@@ -76,6 +81,11 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
       return createEmbeddedExport(lab, run && findRunScope(lab, run));
     },
   };
+}
+
+/** Returns a list of the lab's experiment or of its base. */
+async function readList({ rerun, processes }: LabContext, list: ListSetting) {
+  return rerun?.plan.comparison?.base.lists.get(list.id) ?? processes.loadKeptRecords(list);
 }
 
 async function readStory(
@@ -121,8 +131,7 @@ async function readStory(
     histories.some(({ first, last }) => isStepWithin(step, first, last)),
   );
   if (narrated || run) return recorded;
-  const result = await readResultStep(lab, (at) => createLabSource(lab, narrator, at), task);
-  return appendResultStep(recorded, result, lab.history.first);
+  return appendResultStep(recorded, lab.rerun?.resultStep, lab.history.first);
 }
 
 function toRecordedCluster(lab: LabContext, history: History): RecordedCluster {
@@ -152,7 +161,7 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
         originMs: lab.startedAtMs,
       }),
     // A damaged list must not keep the run from being saved.
-    readList: (list) => lab.processes.loadKeptRecords(list).catch(() => []),
+    readList: (list) => readList(lab, list).catch(() => []),
     run: scope,
     scanLog: createLogScanner(cluster.logs),
     checks: journal.hasAllSince(scope?.afterSeq ?? 0)

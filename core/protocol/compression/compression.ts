@@ -7,6 +7,7 @@
  * @see Kafka's `CompressionType`
  */
 import { assert } from '#core/base/assert.ts';
+import { threadPool } from '#core/base/thread-pool.ts';
 import { decodeMessage } from '../decode-messages.ts';
 import { CompressionError } from './compression-error.ts';
 import { compressGzip, compressGzipAsync, decompressGzip, decompressGzipAsync } from './gzip.ts';
@@ -81,7 +82,11 @@ export function compress(codec: number, bytes: Buffer, level?: number): Buffer {
 }
 
 /** Compresses in the thread pool. */
-export async function compressAsync(codec: number, bytes: Buffer, level?: number): Promise<Buffer> {
+export function compressAsync(codec: number, bytes: Buffer, level?: number): Promise<Buffer> {
+  return threadPool.run(() => compressInPool(codec, bytes, level));
+}
+
+async function compressInPool(codec: number, bytes: Buffer, level?: number): Promise<Buffer> {
   switch (codec) {
     case CODEC.none:
       return bytes;
@@ -125,11 +130,20 @@ export function decompress(codec: number, bytes: Buffer, maxSize = DECOMPRESSED_
  * @param limitsMemory If true, `maxSize` also limits peak memory. In Electron 25, zstd data is then rejected if the upper bound on its
  *   decompressed size exceeds `maxSize`.
  */
-export async function decompressAsync(
+export function decompressAsync(
   codec: number,
   bytes: Buffer,
   maxSize = DECOMPRESSED_SIZE_MAX,
   limitsMemory = false,
+): Promise<Buffer> {
+  return threadPool.run(() => decompressInPool(codec, bytes, maxSize, limitsMemory));
+}
+
+async function decompressInPool(
+  codec: number,
+  bytes: Buffer,
+  maxSize: number,
+  limitsMemory: boolean,
 ): Promise<Buffer> {
   switch (codec) {
     case CODEC.none:

@@ -19,7 +19,7 @@ import { countJsonValues, tryParseJson } from './text-entry.ts';
 
 const FORMAT = new StoredFormat();
 const FILE_BYTES_MAX = 8 * 1024 * 1024;
-/** The limit of all lists together, which the player keeps in memory. */
+/** The limit of all lists of an experiment, and of those of its base, which the player keeps in memory. */
 const LISTS_BYTES_MAX = 4 * LIST_BYTES_MAX;
 
 /** An experiment with its lists by ID, or why there is none. */
@@ -67,8 +67,11 @@ export async function loadLists(
 ): Promise<LoadedExperiment> {
   if ('missing' in view) return view;
   const lists = new Map<string, ExportedList['records']>();
+  const { steps, base } = view.experiment;
   let bytes = 0;
-  for (const list of view.experiment.steps.flatMap((step) => findStepList(step) ?? [])) {
+  for (const list of [...steps, ...(base?.experiment.steps ?? [])].flatMap(
+    (step) => findStepList(step) ?? [],
+  )) {
     const known = lists.get(list.id);
     const lines = known ?? (await readList(list));
     const records = lines.filter((record) => record !== null);
@@ -76,7 +79,7 @@ export async function loadLists(
     const isDeclared = listRecordTopics(records).every((topic) => list.topics.includes(topic));
     if (!hasStart || !isDeclared) return { missing: 'invalid' };
     for (const record of known ? [] : records) bytes += countRecordBytes(record);
-    if (bytes > LISTS_BYTES_MAX) return { missing: 'tooLarge' };
+    if (bytes > LISTS_BYTES_MAX * (base ? 2 : 1)) return { missing: 'tooLarge' };
     lists.set(list.id, lines);
   }
   return { ...view, lists };

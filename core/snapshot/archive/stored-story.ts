@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
-import type { ComparedResults } from '#core/lab-api/experiment/run-result.ts';
+import type { ResultFigure } from '#core/lab-api/experiment/result-figure.ts';
 import { listDrawnTopics } from '#core/lab-api/run-name.ts';
 import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
 import { type NarrationValues, omitTransactionTopics } from '#core/lab-api/views/moment-views.ts';
@@ -25,6 +25,7 @@ import { ARCHIVE_FILES } from './entries.ts';
 import { checkSkipped } from './stored-checks.ts';
 import { tryParseJson } from './text-entry.ts';
 import { createExportScope } from './timeline.ts';
+import { upgradeResultStep } from './upgrade-result-step.ts';
 
 const WITH_STEPS = v.looseObject({ steps: v.array(v.unknown()) });
 const DERIVED_STEP = v.object({ narration: v.object({ kind: v.literal('moment') }) });
@@ -65,7 +66,7 @@ export function selectStory(
     names === undefined || isCoordinatorTopic(topic) || names.at({ seq }).isWhole(topic);
   const narrowed = story.steps.map((step) => narrowStep(step, isSelected, names));
   // A result has records of the whole run, and its text cannot be narrowed. The original's IDs need not exist in this run.
-  const isResultKept = ({ quotedTopics, quotesDeletedRecords }: ComparedResults) =>
+  const isResultKept = ({ quotedTopics, quotesDeletedRecords }: ResultFigure) =>
     selection.fromMs === null &&
     !quotesDeletedRecords &&
     quotedTopics.every(
@@ -148,7 +149,10 @@ export function parseStory(bytes: Buffer): ReturnType<typeof readStory> {
   // A story without steps is derived again from its events.
   const isOutdated = stored.steps.some((step) => v.is(OUTDATED_STEP, step));
   const all = stored.steps.filter((step) => !(isOutdated && v.is(DERIVED_STEP, step)));
-  const steps = all.slice(0, STORY_LIMITS.steps).filter((step) => v.is(STORY_STEP, step));
+  const steps = all
+    .slice(0, STORY_LIMITS.steps)
+    .map(upgradeResultStep)
+    .filter((step) => v.is(STORY_STEP, step));
   const parsed = v.safeParse(STORY, { ...stored, steps }, { abortEarly: true });
   if (!parsed.success) return invalid;
   const skipped = all.length - steps.length;

@@ -37,13 +37,30 @@ export function selectExperiment(
   const { selection } = selected;
   if (history === null || !hasPart(selection, 'logs') || !hasPart(selection, 'timeline'))
     return { missing: 'unexported' };
-  const experiment = new StepSelector(view.experiment, { ...selected, history, scope }).select();
+  const exported = { ...selected, history, scope };
+  const { base, ...own } = view.experiment;
+  const experiment = new StepSelector(own, exported).select();
   const { steps, omissions } = experiment;
   if (steps.some(({ atMs }) => atMs < (selection.fromMs ?? 0))) return { missing: 'unexported' };
   if (!steps.some(({ started }) => started.length > 0) && omissions.includes('unexported'))
     return { missing: 'unexported' };
   if (steps.length === 0 && omissions.includes('laterSteps')) return { missing: 'tooLarge' };
-  return parseExperiment(Buffer.from(formatExperiment(experiment)));
+  const isInRange = own.steps.every(({ atMs }) => atMs <= (selection.toMs ?? Infinity));
+  const kept = base && isInRange ? selectBase(base, exported) : undefined;
+  const parse = (each: Experiment) => parseExperiment(Buffer.from(formatExperiment(each)));
+  const whole = kept && parse({ ...experiment, base: kept });
+  return whole && 'experiment' in whole ? whole : parse(experiment);
+}
+
+/** Returns the exported part of a run's base, or undefined if that has none of the changes. */
+function selectBase({ experiment: all, changes }: NonNullable<Experiment['base']>, exported: Export) {
+  // Its times are those of another run.
+  const selection = { ...exported.selection, fromMs: null, toMs: null };
+  const experiment = new StepSelector(all, { ...exported, selection }).select();
+  const letters = experiment.steps.flatMap(({ started }) => started);
+  const settings = changes.settings.filter(({ process }) => letters.includes(process));
+  const isChanged = settings.length > 0 || changes.transactionVersion !== undefined;
+  return isChanged && letters.length > 0 ? { experiment, changes: { ...changes, settings } } : undefined;
 }
 
 class StepSelector {
@@ -209,12 +226,23 @@ class StepSelector {
       started: step.started.filter(has),
       autoSends: step.autoSends?.filter(isOwn),
       waiting: step.waiting.filter(isOwn),
+      refreshed: step.refreshed?.filter(has),
       // An empty list stands for a command that had not returned.
       busy: step.busy?.length === 0 || step.busy?.some(has) ? step.busy.filter(has) : undefined,
       outcome: {
         records,
         errors: step.outcome.errors.filter(isOwn),
         fenced: step.outcome.fenced.filter(has),
+        received: step.outcome.received.filter(({ group, topic }) =>
+          [...clients].some(
+            ([
+              letter,
+              {
+                settings: { consumer },
+              },
+            ]) => has(letter) && consumer?.groupId === group && consumer.topic === topic,
+          ),
+        ),
       },
     } as ExperimentStep;
   }
@@ -223,7 +251,7 @@ class StepSelector {
 /** Gives the time of a step that is left out to the last kept one, if it only finished that one's work or had auto-sends. Returns true if so. */
 function continueLast(kept: ExperimentStep[], step: ExperimentStep): boolean {
   const last = kept.at(-1);
-  const { outcome, autoSends, waiting, outOfSync, busy } = step;
+  const { outcome, autoSends, waiting, outOfSync, busy, refreshed } = step;
   const isFinishing =
     last?.busy !== undefined &&
     outcome.fenced.length === 0 &&
@@ -233,6 +261,7 @@ function continueLast(kept: ExperimentStep[], step: ExperimentStep): boolean {
     ...last,
     outcome: addOutcomes(last.outcome, outcome),
     autoSends: continueAutoSends(last.autoSends, autoSends),
+    ...(refreshed && { refreshed: [...new Set([...(last.refreshed ?? []), ...refreshed])] }),
     ...(isFinishing && { waiting, outOfSync, busy }),
   });
   return true;

@@ -21,7 +21,8 @@ export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
       { view: snapshots.topics, followsSource: true, invalidatedBy: ['topic', 'log', 'opened'] },
       { view: snapshots.plan, followsSource: true, invalidatedBy: ['topic', 'broker'] },
       { view: snapshots.names, followsSource: true, invalidatedBy: ['topic', 'connection', 'group'] },
-      { view: draft.all },
+      // A run that is played again gets the notes of each step.
+      { view: draft.all, invalidatedBy: ['rerun'] },
       { view: draft.topics, invalidatedBy: ['topic'] },
       { view: draft.original, followsSource: true },
     ],

@@ -12,11 +12,10 @@ import {
 /** A note that is pinned to a record. */
 export type RecordNote = Exclude<Note, { seq: number }>;
 
-/** Returns the lanes that a scene draws from logs. A stored result lacks the details of its records. */
+/** Returns the lanes that a scene draws from logs. */
 export function listLanes(scene: Scene | undefined): readonly LaneView[] {
   if (scene?.diagram === 'fencing' || scene?.diagram === 'system') return scene.lanes;
-  if (scene?.diagram === 'delivery')
-    return scene.panels.flatMap(({ view }) => (view && !view.result ? view.lane : []));
+  if (scene?.diagram === 'delivery') return scene.panels.flatMap(({ view }) => view?.lane ?? []);
   return scene?.diagram === 'lanes' ? scene.panels.flatMap(({ view }) => view) : [];
 }
 

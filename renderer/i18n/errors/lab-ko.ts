@@ -134,16 +134,12 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rerun.badValue': '{process}의 {key} 값이 올바르지 않습니다.',
   'lab.rerun.rejected': '이 설정으로는 클라이언트({process})를 시작할 수 없습니다. {reason}',
   'lab.rerun.noMessage': '대기 중인 {api} 메시지가 없습니다.',
-  'lab.rerun.external': '원래 실행에는 외부 프로그램이 참여했으므로 결과를 비교할 수 없습니다.',
-  'lab.rerun.doctor': '원래 실행에서는 진단 화면에서 트랜잭션을 중단했으므로 결과를 비교할 수 없습니다.',
-  'lab.rerun.earlierData': '원래 실행의 토픽에는 이전 데이터가 있었으므로 결과를 비교할 수 없습니다.',
-  'lab.rerun.keyless':
-    '배치가 달라지면 키가 없는 레코드가 다른 파티션으로 갈 수 있으므로 결과를 비교할 수 없습니다.',
-  'lab.rerun.cutList':
-    '이번 실행에 필요한 목록의 일부가 전송 전에 수정되거나 삭제되어 남아 있지 않으므로 결과를 비교할 수 없습니다.',
-  'lab.rerun.overfull': '임시 실습 환경의 로그가 1 GiB를 넘어 클라이언트를 강제 종료했습니다.',
+  'lab.rerun.cutList': '이번 실행에 필요한 목록의 일부가 전송 전에 수정되거나 삭제되어 남아 있지 않습니다.',
+  'lab.rerun.overfull': '실행의 로그가 1 GiB를 넘어 클라이언트를 중지했습니다.',
+  'lab.rerun.tooLong': '시뮬레이션에 CPU 시간이 {seconds}초 넘게 들었습니다.',
+  'lab.rerun.exited': '시뮬레이션 프로세스가 예기치 않게 종료되었습니다({status}).',
   'lab.rerun.stalled':
-    '원래 실행에서 이 단계가 끝난 시점이 한참 지났는데도 클라이언트가 계속 기다리고 있었습니다.',
+    '기록에서 이 단계가 끝난 시점이 한참 지났는데도 클라이언트가 계속 기다리고 있었습니다.',
   'lab.copy.noLogs': '스냅샷에 로그가 없습니다.',
   'lab.copy.corrupt': '스냅샷의 로그나 토픽 설정이 손상되었거나 일부가 빠져 있습니다.',
   'lab.copy.tooLarge': '스냅샷의 파티션이 {max}개를 넘습니다.',

@@ -59,10 +59,12 @@ export class RecipePage {
 
   /** Presses Space after an experiment's last step, and waits for both results. */
   async showResults(): Promise<void> {
-    await expect(this.next).toContainText(/Show both results|두 결과 보기/);
+    await expect(this.next).toContainText(/Show the result|결과 보기/);
     await expect(this.next).not.toHaveAttribute('aria-busy');
     await this.#page.keyboard.press('Space');
-    await expect(this.#page.getByText(/^(The original run|원래 실행)$/)).toBeVisible();
+    await expect(
+      this.#page.getByRole('region', { name: /^(This run|As you ran it|이번 실행|원래 설정)$/ }),
+    ).toBeVisible();
   }
 
   async expectStatus(status: 'running' | 'reached' | 'missed'): Promise<void> {

@@ -1,13 +1,15 @@
 /** A user who presses the sandbox's buttons at random, and the logs by which two runs are compared without the player's help. */
+import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import { Task } from '#core/base/task.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { planRerun } from '#core/lab/experiment/plan-rerun.ts';
+import { planRerun, readQuestion } from '#core/lab/experiment/plan-rerun.ts';
 import { Player } from '#core/lab/experiment/player.ts';
+import type { Simulator } from '#core/lab/experiment/rerun.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { CallName, InputOf } from '#core/lab-api/contract.ts';
-import type { RerunOptions, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../renderer/features/sandbox/producer/producer-form.ts';
 import { SimLab } from './sim-lab.ts';
@@ -38,7 +40,9 @@ async function listPresses(lab: Lab, pick: <T>(items: readonly T[]) => T): Promi
   if (brokers.some(({ state }) => state !== 'running') && pick([true, brokers.length === 1]))
     return [['broker.start', null]];
   const topic = pick(TOPICS);
-  const settings = { ...DEFAULT_SETTINGS, topic, template: TEMPLATE };
+  // The processor copies orders to the refunds, where their keys must stay unique.
+  const template = topic === TOPICS[0] ? TEMPLATE : { ...TEMPLATE, key: 'REF-{x}{n}' };
+  const settings = { ...DEFAULT_SETTINGS, topic, template };
   const reader = {
     topic: TOPICS[0],
     isolation: 'read_committed',
@@ -128,39 +132,58 @@ export async function readLogs(lab: Lab): Promise<readonly string[]> {
   ].sort();
 }
 
-/** Starts an empty lab on simulated time that plays another's experiment. `play` plays to the end, with a pause before each step. */
-export async function startRerun(
-  original: SimLab,
-  { source, ...options }: Partial<RerunOptions & { readonly source: string }> = {},
-) {
+type Options = Partial<Parameters<typeof planRerun>[2] & { readonly source: string }>;
+
+function conclude(answer: Awaited<ReturnType<Simulator>>) {
+  if ('failure' in answer) return { verdict: 'incomplete', text: answer.failure.text, played: [] } as const;
+  const { headline, body } = answer.slide.text.en;
+  return { ...answer, text: `${headline} ${body}`.trim() };
+}
+
+/** Returns the answer that `fencepost rerun` gives about a lab's experiment. `text` is its English conclusion. */
+export async function ask(original: SimLab, { source, ...options }: Options = {}) {
   const { lab } = original;
   const task = new Task({ clock: lab.clock });
-  const defaults = { title: '', unticked: [], settings: [], firstStop: 1 };
+  const question = await original.settle(
+    readQuestion(lab, await lab.getSource({ source }), { unticked: [], settings: [], ...options }, task),
+  );
+  return conclude(await requireNonNull(lab.simulate, 'a simulator')(question));
+}
+
+/**
+ * Starts an empty lab on simulated time that plays another's experiment, as the window does. `play` plays to the end, with a pause before
+ * each step. Its `verdict` is the simulation's, or `same` if there was none, and `deviated` unless the played run ends as expected.
+ */
+export async function startRerun(original: SimLab, { source, ...options }: Options = {}) {
+  const { lab } = original;
+  const task = new Task({ clock: lab.clock });
+  const defaults = { title: '', notes: [], unticked: [], settings: [], firstStop: 1 };
+  original.latestAnswer = undefined;
   const plan = await original.settle(
     planRerun(lab, await lab.getSource({ source }), { ...defaults, ...options }, task),
   );
+  const answer = original.latestAnswer as SimLab['latestAnswer'];
+  const { verdict, text } = answer ? conclude(answer) : { verdict: 'same', text: '' };
   // The original's seed repeats its backoffs, and so the order of timeouts, but would give a new list the ID of a restored one.
-  const seed = plan.steps.some(({ step }) => step.call === 'clients.restore') ? 2 : 1;
+  const seed = plan.experiment.steps.some(({ call }) => call === 'clients.restore') ? 2 : 1;
   const sim = await SimLab.start(plan.experiment.brokerCount, { seed });
-  sim.lab.cluster.control?.setTransactionVersion(plan.transactionVersion);
+  sim.lab.cluster.control?.setTransactionVersion(plan.experiment.transactionVersion);
   const player = new Player(sim.lab, createLabHandlers(sim.lab), plan);
   sim.lab.rerun = player;
   await sim.settle(player.next(0));
-  const play = async (
-    getPauseMs: (number: number) => number = () => 0,
-    lastNumber = Infinity,
-  ): Promise<RerunView> => {
+  const play = async (getPauseMs: (number: number) => number = () => 0, lastNumber = Infinity) => {
     for (let { next } = player.describe(); next && next.number <= lastNumber; { next } = player.describe()) {
       await sim.settle(sleep(sim.lab.clock, getPauseMs(next.number)));
       await sim.settle(player.next(next.number));
     }
-    return player.describe();
+    const view = player.describe();
+    return { ...view, text, verdict: view.end?.isAsExpected ? verdict : 'deviated' };
   };
   return { sim, player, play };
 }
 
 /** Returns a line for each step, as the message of a failed assertion. */
-export function formatPlayed({ played }: RerunView): string {
+export function formatPlayed({ played }: Pick<RerunView, 'played'>): string {
   return played
     .map(({ number, step, status, outcome, reason }) => {
       const details = status === 'same' ? [] : [step.outcome, outcome, reason?.text];

@@ -1,7 +1,7 @@
 /** Experiments whose results tell different stories. They need only the lab API, so they run on simulated time and with real processes. */
 import assert from 'node:assert/strict';
 import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
-import type { ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
+import type { ProcessView, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../renderer/features/sandbox/producer/producer-form.ts';
 import type { LabAccess } from './lab-user.ts';
@@ -14,6 +14,14 @@ export const ORDER_PATTERN: RecordTemplate = {
   value: `{"note":"${NOTE}","order":"{n}","footer":"${NOTE}"}`,
   headers: [],
 };
+/** A consumer that commits only when it is told to. */
+export const READER = {
+  topic: RESULT_TOPIC,
+  groupId: 'billing',
+  isolation: 'read_committed',
+  commitMode: 'manual',
+  output: null,
+} as const;
 /** The changes that make `fenceZombie` and `loseAck` end differently. */
 export const CHANGES = {
   otherId: [{ process: 'B', key: 'transactional.id', value: 'order-svc-b' }],
@@ -81,6 +89,20 @@ export class ResultScripts {
       process,
     });
     await this.press(process, 'send');
+  }
+
+  /** A aborts one transaction and commits the next, while the consumer B reads them. */
+  async abortBesideConsumer(): Promise<void> {
+    const producer = await this.start({ transactionalId: 'order-svc' });
+    const { id } = await this.#lab.call('consumers.start', READER);
+    const waitFor = (matches: (view: ProcessView['consumption']) => unknown) =>
+      this.#lab.waitFor(async () => {
+        const { value } = await this.#lab.call('producers.list', {});
+        assert(matches(value.find((each) => each.id === id)?.consumption));
+      });
+    await waitFor((consumption) => consumption?.hasJoined);
+    await this.press(producer, 'send', 'abort', 'send', 'commit');
+    await waitFor((consumption) => consumption?.receivedCount === 2);
   }
 
   /** Under transaction version 1, an EndTxn request arrives after its retry, and commits the next transaction. */

@@ -4,6 +4,7 @@ import { describeInstallation } from '#core/host/installation.ts';
 import type { MarkerCause } from '#core/inspect/views/log-views.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import { WorkerLauncher } from '#core/lab/experiment/simulation/worker-launcher.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
@@ -13,7 +14,7 @@ import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTestDirectory } from '../system/files.ts';
 import { getClusterPartition } from './embedded-broker.ts';
 import { createProducerSettings } from './running-lab.ts';
-import { WorkerLauncher } from './worker-launcher.ts';
+import { THIS_PROCESS } from './this-process.ts';
 
 /** A restartable lab whose producers run inside the test process. It is stopped and deleted when the test ends. */
 export class SandboxLab {
@@ -30,7 +31,7 @@ export class SandboxLab {
     const platform = createNodePlatform();
     const lab = await Lab.start({
       platform,
-      launcher: new WorkerLauncher(platform),
+      launcher: new WorkerLauncher(platform, THIS_PROCESS),
       scenarios: CATALOGUE,
       createClusterDirectory: () => {
         throw new Error('Temporary clusters are not supported.');

@@ -45,4 +45,5 @@ export function giveOrders(
 }
 
 export const readSteps = ({ sim }: StepLab) => sim.lab.recorder.read().steps;
-export const findFirst = ({ played }: RerunView) => played.find(({ status }) => status !== 'same');
+export const findFirst = ({ played }: Pick<RerunView, 'played'>) =>
+  played.find(({ status }) => status !== 'same');

@@ -7,6 +7,9 @@ import { SeededRandom } from '#core/base/seeded-random.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { describeInstallation } from '#core/host/installation.ts';
+import type { Simulator } from '#core/lab/experiment/rerun.ts';
+import { answerQuestion } from '#core/lab/experiment/simulation/answer-question.ts';
+import { WorkerLauncher } from '#core/lab/experiment/simulation/worker-launcher.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import type { LabContext } from '#core/lab/runs/lab-context.ts';
 import { toRunSourceId } from '#core/lab/runs/scenarios/run-source.ts';
@@ -24,7 +27,7 @@ import { SimNetwork } from '#core/sim/sim-network.ts';
 import { SMALL_INTERNAL_TOPICS } from '../broker/replay-harness.ts';
 import { advanceUntilSettled, takeNoTime } from '../fakes/simulated-time.ts';
 import { createTestDirectory } from '../system/files.ts';
-import { WorkerLauncher } from './worker-launcher.ts';
+import { THIS_PROCESS } from './this-process.ts';
 
 const STEP_MS = 5;
 /** A replay page without its viewer, which needs a build. The browser tests use the real one. */
@@ -34,6 +37,8 @@ const EMPTY_REPLAY_PAGE = '<script type="application/json" id="replay"></script>
 export class SimLab {
   /** Replaced by `relaunch`. */
   lab: Lab;
+  /** What the lab's simulator returned last. */
+  latestAnswer: Awaited<ReturnType<Simulator>> | undefined;
   readonly #launch: (brokerCount?: BrokerCount) => Promise<Lab>;
   readonly #clock: SimClock;
   readonly #clusterDirectories: readonly string[];
@@ -54,10 +59,14 @@ export class SimLab {
     const random = new SeededRandom(seed);
     const platform = { clock, disk: new NodeDisk(), network: new SimNetwork(clock), random };
     const clusterDirectories: string[] = [];
-    const launch = (count = brokerCount) =>
+    const launch = (count = brokerCount): Promise<Lab> =>
       Lab.start({
         platform,
-        launcher: new WorkerLauncher(platform),
+        launcher: new WorkerLauncher(platform, THIS_PROCESS),
+        async simulate(question) {
+          sim.latestAnswer = await takeNoTime(answerQuestion({ ...THIS_PROCESS, brokerConfig }, question));
+          return sim.latestAnswer;
+        },
         scenarios: CATALOGUE,
         lessons: LESSONS,
         createClusterDirectory() {
@@ -87,7 +96,7 @@ export class SimLab {
         await takeNoTime(savedRuns.completeUnfinished());
         return lab;
       });
-    const sim = new SimLab(
+    const sim: SimLab = new SimLab(
       await advanceUntilSettled(clock, launch(), STEP_MS),
       launch,
       clock,
@@ -117,6 +126,11 @@ export class SimLab {
     if (!this.lab.isStopped) await this.settle(this.lab.stop()).then(() => this.lab.savedRuns?.save());
     this.#clock.stall(pauseMs);
     this.lab = await this.settle(this.#launch(brokerCount));
+  }
+
+  /** Moves the clock on at once, as a laptop's sleep does. */
+  passTime(durationMs: number): void {
+    this.#clock.stall(durationMs);
   }
 
   /** Advances simulated time until `assertion` no longer throws. Rethrows its error after two simulated minutes. */

@@ -172,6 +172,13 @@ export class ProducerBatch {
     return bytes;
   }
 
+  get crc(): number {
+    return new RecordBatch(this.bytes).crc;
+  }
+  get callbacks(): readonly Callback[] {
+    return this.#callbacks;
+  }
+
   #sealedBytes(): Buffer {
     assert(this.#bytes !== undefined, 'a batch must be sealed before its bytes are read');
     return this.#bytes;

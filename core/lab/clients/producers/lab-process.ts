@@ -47,6 +47,14 @@ export interface ReportedProducerState {
   readonly state: string;
 }
 
+/** What the clients of a lab that plays an experiment do differently. */
+export interface Playing {
+  /** Varies their random choices. With 0, those are the ones of an ordinary sandbox. */
+  readonly seed: number;
+  /** Receives all their reports, which then include every record that they send. */
+  onReport(process: LabProcess, report: ProducerReport): void;
+}
+
 /** The identity, settings and dependencies of a `LabProcess`. */
 export interface LabProcessOptions {
   readonly id: string;
@@ -63,6 +71,7 @@ export interface LabProcessOptions {
   readonly lists: Pick<RecordLists, 'find' | 'sent'>;
   /** Called when the producer is initialised. Returns the record after which it continues. */
   readonly takeOver: (process: LabProcess) => RecordName;
+  readonly getPlaying: () => Playing | undefined;
 }
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
@@ -102,6 +111,8 @@ export class LabProcess implements ProcessListener {
   pausedOsState: string | null = null;
   /** Where a restart continues its list. Its other instances share it. */
   listCheckpoint = new Checkpoint();
+  /** The client of which it was started as a second instance. */
+  firstInstance: LabProcess | undefined;
   readonly #options: LabProcessOptions;
   /** The commands that await a response, by command ID. */
   readonly #pending = new Map<
@@ -185,6 +196,10 @@ export class LabProcess implements ProcessListener {
   get hasPendingRecords(): boolean {
     return this.#pendingRecords > 0;
   }
+  /** True while its clock stands still, because one of its messages waits for the user. */
+  get isWaiting(): boolean {
+    return this.#isWaiting;
+  }
   /** True from the start of `killInTransaction` until the process has exited. */
   get isHalting(): boolean {
     return this.#isHalting;
@@ -246,9 +261,12 @@ export class LabProcess implements ProcessListener {
     const { connection, clientId, takeOver } = this.#options;
     const settings = this.#workerSettings;
     // A keyless record's partition and a retry's backoff can decide a fate, so an experiment that is run again must choose the same.
-    const randomSeed =
-      this.workspace === 'sandbox' ? murmur2(Buffer.from(`${this.label}-${this.#launchCount++}`)) : null;
-    const ready = this.command({ kind: 'start', ...connection, clientId, settings, randomSeed }).then(() => {
+    const isOwn = this.workspace === 'sandbox';
+    const playing = isOwn ? this.#options.getPlaying() : undefined;
+    const seedText = `${this.label}-${this.#launchCount++}${playing?.seed ? `-${playing.seed}` : ''}`;
+    const randomSeed = isOwn ? murmur2(Buffer.from(seedText)) : null;
+    const start = { ...connection, clientId, settings, randomSeed, reportsRecords: playing !== undefined };
+    const ready = this.command({ kind: 'start', ...start }).then(() => {
       // Until now, an older instance could still commit.
       const record = takeOver(this);
       this.#generatedCount = record.number;
@@ -556,6 +574,7 @@ export class LabProcess implements ProcessListener {
 
   onMessage(message: Json): void {
     const report = message as ProducerReport;
+    this.#options.getPlaying()?.onReport(this, report);
     switch (report.kind) {
       case 'output':
         this.#print(report.text.slice(0, LINE_CHARACTERS_MAX), report);
@@ -602,6 +621,8 @@ export class LabProcess implements ProcessListener {
           runs: toOffsetRuns(report.records),
           records: report.records.slice(-RECEIVED_RECORDS_MAX),
         });
+        return;
+      case 'records':
         return;
       case 'memberBusy':
         this.#isMemberBusy = report.isBusy;

@@ -1,6 +1,8 @@
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { ProducerRecord } from '#core/client/producer/producer.ts';
+import type { RecordOrigin } from './record-reporter.ts';
 
 const POLL_MS = 5_000;
 
@@ -25,6 +27,8 @@ export type PipelineResult = {
 /** The clients and output topic of a `Pipeline`. */
 export interface PipelineOptions {
   readonly producer: KafkaProducer;
+  /** Sends a record through `producer`. */
+  readonly send: (record: ProducerRecord, origin: RecordOrigin) => Promise<unknown>;
   readonly consumer: KafkaConsumer;
   /** The output topic. */
   readonly output: string;
@@ -115,9 +119,9 @@ export class Pipeline {
     consumer.assign(partitions.map(({ partition }) => ({ topic: input, partition })));
   }
 
-  #produce({ key, value }: ConsumerRecord): Promise<unknown> {
-    const { producer, output } = this.#options;
-    return producer.send({ topic: output, key, value: transformValue(value) });
+  #produce({ key, value, partition, offset }: ConsumerRecord): Promise<unknown> {
+    const { send, output } = this.#options;
+    return send({ topic: output, key, value: transformValue(value) }, { partition, offset });
   }
 }
 

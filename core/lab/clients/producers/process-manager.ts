@@ -11,7 +11,7 @@ import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { Checkpoint } from './checkpoint.ts';
-import { LabProcess, type LabProcessOptions } from './lab-process.ts';
+import { LabProcess, type LabProcessOptions, type Playing } from './lab-process.ts';
 import type { ProcessLauncher } from './launcher.ts';
 import type { RecordLists } from './record-lists.ts';
 import { RecordNumbers } from './record-numbers.ts';
@@ -34,10 +34,12 @@ export interface ProcessManagerOptions {
   readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
 }
 
-interface StartOptions {
+/** How a process is started. */
+export interface StartOptions {
   readonly workspace: Workspace;
   /** That of the instance whose list it continues. */
   readonly listCheckpoint?: Checkpoint | undefined;
+  readonly firstInstance?: LabProcess | undefined;
 }
 
 /** A sandbox client of an earlier visit or of a log snapshot. */
@@ -62,6 +64,8 @@ export interface StartedProcess {
 export class ProcessManager {
   readonly recordNumbers = new RecordNumbers();
   readonly lists: RecordLists;
+  /** Set while the lab plays an experiment. */
+  playing: Playing | undefined;
   /** Stops watching for commits and deletions. */
   readonly close: () => void;
   readonly #options: ProcessManagerOptions;
@@ -130,12 +134,13 @@ export class ProcessManager {
    */
   async start(
     settings: ProducerSettings,
-    { workspace, listCheckpoint }: StartOptions,
+    { workspace, listCheckpoint, firstInstance }: StartOptions,
   ): Promise<StartedProcess> {
     this.#checkCapacity();
     this.#options.admit(workspace, settings);
     const process = this.#register(settings, workspace);
     if (listCheckpoint) process.listCheckpoint = listCheckpoint;
+    process.firstInstance = firstInstance;
     try {
       return await this.#launch(process);
     } catch (error) {
@@ -205,6 +210,7 @@ export class ProcessManager {
       findTopic,
       lists: this.lists,
       takeOver: (holder) => this.recordNumbers.takeOver(holder),
+      getPlaying: () => this.playing,
     });
     this.#processes.set(id, process);
     this.#idByClientId.set(clientId, id);

@@ -15,6 +15,7 @@ import type {
 import type { BatchNotice } from './batch-reporter.ts';
 import type { LoadPlan, LoadRecord } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';
+import type { RecordOrigin, RecordsReport } from './record-reporter.ts';
 import type { ResponseEvent } from './response-reporter.ts';
 
 /** A record to send. If `partition` is null, the partitioner chooses one. */
@@ -28,7 +29,7 @@ export type PlannedRecord = {
 };
 
 /** A generated record, or one of a list. */
-export type OutgoingRecord = PlannedRecord | ListRecord;
+export type OutgoingRecord = (PlannedRecord | ListRecord) & { readonly origin?: RecordOrigin };
 
 /** A list's records, with the ID under which the lab keeps them. */
 export type IdentifiedList = { readonly id: string; readonly records: readonly ListRecord[] };
@@ -65,6 +66,8 @@ export type ProducerCommand =
       readonly settings: ProducerSettings;
       /** Decides its backoffs, and the partitions of its records without a key. Null leaves them to chance. */
       readonly randomSeed: number | null;
+      /** Makes it send a `records` report about every record. */
+      readonly reportsRecords: boolean;
     })
   /** Follows `start`: sets the name of the last generated record, and starts auto mode. */
   | { readonly kind: 'continueAfter'; readonly id: number; readonly record: RecordName }
@@ -161,6 +164,7 @@ export type ProducerReport =
   | { readonly kind: 'listSent'; readonly listId: string; readonly from: number; readonly to: number }
   /** It is about to send a tombstone with the key of a list's first record. */
   | { readonly kind: 'firstKeySent'; readonly listId: string }
+  | ({ readonly kind: 'records' } & RecordsReport)
   /** Accumulator events, in order. */
   | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }
   | { readonly kind: 'response'; readonly event: ResponseEvent }

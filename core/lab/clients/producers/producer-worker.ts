@@ -10,7 +10,7 @@ import type { ClientObserver, ProducerStateNotice } from '#core/client/client-ob
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import type { RecordMetadata } from '#core/client/producer/producer.ts';
+import type { ProducerRecord, RecordMetadata } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
 import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import type { ResponseNotice } from '#core/protocol/client-connection.ts';
@@ -31,11 +31,11 @@ import type {
   IdentifiedList,
   OutgoingRecord,
   OutputDetails,
-  PlannedRecord,
   ProducerCommand,
   ProducerReport,
 } from './producer-messages.ts';
 import { buildProducerConfig, createSampleOrder, expandTemplate, toProducerRecord } from './producer-plan.ts';
+import { type RecordOrigin, RecordReporter } from './record-reporter.ts';
 import { ResponseReporter } from './response-reporter.ts';
 import { SuspendableClock } from './suspendable-clock.ts';
 
@@ -77,6 +77,7 @@ export class ProducerWorker {
   /** The clock of the producer and of auto mode. A consumer must keep sending heartbeats, so it has the real one. */
   readonly #producerClock: SuspendableClock;
   #producer: KafkaProducer | undefined;
+  #recordReporter: RecordReporter | undefined;
   #startCommand: StartCommand | undefined;
   #pipeline: Pipeline | undefined;
   #member: GroupMember | undefined;
@@ -255,8 +256,17 @@ export class ProducerWorker {
     if (settings.consumer?.role === 'consumer' && !settings.scriptedConfig) return this.#startMember(command);
     this.#print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
     const batchObserver = settings.reportsBatches === false ? {} : this.#batchReporter.observer;
+    const { report } = this.#context;
+    if (command.reportsRecords)
+      this.#recordReporter = new RecordReporter((records) => report({ kind: 'records', ...records }));
     const observer: ClientObserver = {
       ...this.#loadState.wrap(batchObserver),
+      ...(command.reportsRecords && {
+        onBatchSent: (notice) => {
+          batchObserver.onBatchSent?.(notice);
+          this.#recordReporter?.onBatchSent(notice);
+        },
+      }),
       onResponse: (notice) => {
         batchObserver.onResponse?.(notice);
         this.#onResponse(notice);
@@ -266,7 +276,6 @@ export class ProducerWorker {
         this.#reportState();
       },
     };
-    const { report } = this.#context;
     this.#producer = new KafkaProducer({
       platform: { ...this.#platform, clock: this.#producerClock },
       config: buildProducerConfig(command),
@@ -343,7 +352,9 @@ export class ProducerWorker {
     this.#sentInTransaction += records.length;
     // Give all records the same timestamp, so that record sizes and batch boundaries do not depend on the machine's speed.
     const timestamp = this.#context.clock.nowMs();
-    const sends = records.map((record) => producer.send({ ...toProducerRecord(record, topic), timestamp }));
+    const sends = records.map((record) =>
+      this.#sendRecord(producer, { ...toProducerRecord(record, topic), timestamp }, record.origin ?? null),
+    );
     this.#addPendingRecords(sends.length);
     const outcomes = await Promise.allSettled(
       sends.map((send) => send.finally(() => this.#addPendingRecords(-1))),
@@ -358,6 +369,14 @@ export class ProducerWorker {
       });
     const rejected = outcomes.find((outcome) => outcome.status === 'rejected');
     if (rejected !== undefined) throw rejected.reason;
+  }
+
+  #sendRecord(
+    producer: KafkaProducer,
+    record: ProducerRecord,
+    origin: RecordOrigin,
+  ): Promise<RecordMetadata> {
+    return this.#recordReporter?.send(producer, record, origin) ?? producer.send(record);
   }
 
   /** Begins a transaction if none is open, and does not wait for the ACKs. Returns the number of records. */
@@ -415,8 +434,10 @@ export class ProducerWorker {
   }
 
   #createPipeline({ settings }: StartCommand, consumer: KafkaConsumer): Pipeline {
+    const producer = this.#requireProducer();
     return new Pipeline({
-      producer: this.#requireProducer(),
+      producer,
+      send: (record, origin) => this.#sendRecord(producer, record, origin),
       consumer,
       output: settings.topic,
       isTransactional: settings.transactionalId !== null,
@@ -463,13 +484,13 @@ export class ProducerWorker {
     return this.#producer;
   }
 
-  #generateRecords(count: number, template?: RecordTemplate): PlannedRecord[] {
+  #generateRecords(count: number, template?: RecordTemplate): OutgoingRecord[] {
     return Array.from({ length: count }, () => {
       // A tombstone repeats the last number, so that it deletes a key that exists.
       const number = template?.value === null ? this.#generatedCount : ++this.#generatedCount;
-      return template === undefined
-        ? createSampleOrder(number)
-        : expandTemplate(template, { letter: this.#letter, number });
+      const name = { letter: this.#letter, number };
+      const record = template === undefined ? createSampleOrder(number) : expandTemplate(template, name);
+      return record.value === null ? record : { ...record, origin: name };
     });
   }
 
@@ -478,7 +499,7 @@ export class ProducerWorker {
     const records = this.#list.records.slice(from, from + this.#auto.recordsPerTransaction);
     this.#listPosition += records.length;
     this.#context.report({ kind: 'listSent', listId: this.#list.id, from, to: this.#listPosition });
-    return records;
+    return records.map((record, index) => ({ ...record, origin: { letter: '', number: from + index } }));
   }
 
   /** Before the first record of the list is sent, the tombstone has its key. */

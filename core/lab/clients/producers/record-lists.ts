@@ -55,7 +55,7 @@ export class RecordLists {
 
   /** Stores a list, and passes its ID to `use`, which must give it to a producer before it returns. @throws The disk's error. */
   async add(records: readonly ListRecord[], use: (id: string) => void): Promise<void> {
-    const id = this.#platform.random.nextBytes(8).toString('hex');
+    const id = this.#createId();
     this.#writing.add(id);
     try {
       if (this.directory) await this.#write(id, records);
@@ -78,6 +78,12 @@ export class RecordLists {
   /** Keeps the files that are not in use now from `prune`, because they can belong to producers that could not be restored. */
   spareUnused(usedIds: readonly (string | undefined)[]): void {
     this.#sparedIds = this.#listStoredIds().filter((id) => !usedIds.includes(id));
+  }
+
+  /** A simulated lab can be given a list from another that had the same seed. */
+  #createId(): string {
+    const id = this.#platform.random.nextBytes(8).toString('hex');
+    return this.#loaded.has(id) ? this.#createId() : id;
   }
 
   #listStoredIds(): string[] {

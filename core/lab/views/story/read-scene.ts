@@ -28,7 +28,6 @@ import { takeStoredPreviews } from '../stored-previews.ts';
 import { addCauses } from '../system/causes.ts';
 import { buildSystemView } from '../system/system-view.ts';
 import { toTransactionView } from '../transaction-views.ts';
-import { toResultPanels } from './result-rows.ts';
 
 /** Limits the size of a scene. No figure draws the epoch history, so the omitted entries need no count. */
 const EPOCHS_MAX = 10;
@@ -98,7 +97,8 @@ export async function readScene(
       };
     }
     case 'delivery':
-      if (figure.results) return { diagram, atMs, panels: toResultPanels(figure.results) };
+      if (figure.results)
+        return { diagram: 'results', atMs, panels: figure.results.panels, footnote: figure.results.footnote };
       return { diagram, ...(await drawPanels((panel) => readDelivery(source, panel, recordsMax))) };
     case 'sequence':
       return {

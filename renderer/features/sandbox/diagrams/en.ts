@@ -15,17 +15,18 @@ export const diagramsEn = {
   'figure.delivery.nothing': 'No records',
   'figure.delivery.idempotent': 'Idempotence on',
   'figure.delivery.notIdempotent': 'Idempotence off',
-  'figure.delivery.others':
-    '{count, plural, one {+ # more partition differs} other {+ # more partitions differ}}',
-  'figure.delivery.records':
-    '{isLowerBound, select, true {at least } other {}}{count, plural, one {# record} other {# records}}',
-  'figure.delivery.verdict.received':
-    '{count, plural, =0 {No record is delivered} one {# record is delivered} other {# records are delivered}}',
-  'figure.delivery.verdict.lost': '{count, plural, =0 {No acknowledged record is lost} other {Lost: {keys}}}',
-  'figure.delivery.verdict.endedLate':
-    '{count, plural, =0 {No late EndTxn took effect} other {Ended by a late EndTxn: {keys}}}',
-  'figure.delivery.verdict.repeated':
+  'figure.delivery.repeated':
     '{count, plural, =0 {No record is delivered twice} other {Delivered twice: {keys}}}',
+  'figure.result.absent': 'Not in the log',
+  'figure.result.anyConsumer': 'Would receive',
+  'figure.result.noRecords': 'This run has no records here.',
+  'figure.result.again': 'again',
+  'figure.result.late': 'late',
+  'figure.result.split': 'moved',
+  'figure.result.waiting': 'waits',
+  'figure.result.lost': 'lost',
+  'figure.result.notStored': 'no ACK',
+  'figure.result.notReceived': 'missed',
   'figure.lanes': 'Partitions',
   'figure.noPartitions': 'No topic exists yet.',
   'figure.currentEpoch': 'current epoch',

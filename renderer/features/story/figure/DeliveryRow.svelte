@@ -5,8 +5,7 @@
   import { partitionName } from '#core/base/topic-partition.ts';
   import { formatRecordName } from '#core/format/record-content.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
-  import { toProcessLabel } from '#core/lab-api/process-id.ts';
-  import type { DeliveryVerdict, DeliveryView } from '#core/lab-api/views/delivery-views.ts';
+  import type { DeliveryView } from '#core/lab-api/views/delivery-views.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { setOmittedLayers, useLayers } from '../../../drawings/figure-layers.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
@@ -15,11 +14,11 @@
   import { COLUMNS, fitPartition, Labels } from '../../../drawings/labels/labels.ts';
   import LaneStack from '../../../drawings/lane/LaneStack.svelte';
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
-  import { measureText } from '../../../drawings/marks/text-width.ts';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Omitted from '../../../ui/Omitted.svelte';
-  import { CELLS_BESIDE_CONSUMER_MAX, WIDE_CELLS_MIN } from './figure-size.ts';
+  import { CELLS_BESIDE_CONSUMER_MAX } from './figure-size.ts';
+  import ProducerCards from './ProducerCards.svelte';
 
   interface Props {
     readonly title: string | undefined;
@@ -30,137 +29,52 @@
     readonly onSelect: (target: RecordTarget) => void;
   }
 
-  type DeliveryRecord = DeliveryVerdict['examples'][number];
-
   const EXAMPLES_MAX = 3;
-  /** The room for an example's name, a received record, all examples and a line of received records, in monospace characters. */
+  /** The room for an example's name, in monospace characters. */
   const NAME_COLUMNS = 18;
-  const CHIP_COLUMNS = 32;
-  const EXAMPLES_COLUMNS = 26;
-  const LINE_COLUMNS = { narrow: 64, wide: 70, waiting: 20 };
 
   const { title, view, cellCount, isSelected, onSelect }: Props = $props();
   const { t } = useText();
   const draws = useLayers();
   setOmittedLayers(() => ['producerIds']);
-  const { producers, lane, omitted, result } = $derived(view);
-  const ids = $derived(
-    new Labels(
-      producers.map((each) => abbreviateNamePrefix(each.transactionalId ?? '')),
-      'name',
-    ),
-  );
-  const isLong = $derived(result !== undefined || cellCount > CELLS_BESIDE_CONSUMER_MAX);
-  const verdict = $derived(draws('outcome') ? view.verdict : null);
+  const { producers, lane, omitted, received } = $derived(view);
+  const isLong = $derived(cellCount > CELLS_BESIDE_CONSUMER_MAX);
+  const names = $derived(new Labels((received ?? []).map(formatRecordName), 'content'));
+  const repeats = $derived(received?.filter(({ isRepeat }) => isRepeat) ?? []);
   const tone = $derived(
-    verdict && (verdict.kind === 'received' ? 'plain' : verdict.count > 0 ? 'fails' : 'holds'),
+    draws('outcome') && received?.length ? (repeats.length > 0 ? 'fails' : 'holds') : null,
   );
-  const names = $derived(
-    new Labels([...(view.received ?? []), ...(verdict?.examples ?? [])].map(formatRecordName), 'content'),
+  const examples = $derived(
+    repeats
+      .slice(0, EXAMPLES_MAX)
+      .map((record) => names.fit(formatRecordName(record), NAME_COLUMNS, COLUMNS)),
   );
-  const received = $derived(result && view.received ? fitReceived(view.received) : view.received);
-  const examples = $derived.by(() => {
-    const labels = verdict?.examples.slice(0, EXAMPLES_MAX).map(formatShortName) ?? [];
-    const fits = (count: number) => measureText(labels.slice(0, count).join(), COLUMNS) <= EXAMPLES_COLUMNS;
-    return labels.filter((_, index) => !result || index === 0 || fits(index + 1));
-  });
-
-  function formatShortName(record: DeliveryRecord): string {
-    return names.fit(formatRecordName(record), NAME_COLUMNS, COLUMNS);
-  }
-
-  /** Returns the last records that fit on one line. */
-  function fitReceived(records: NonNullable<DeliveryView['received']>) {
-    let columns = cellCount > WIDE_CELLS_MIN ? LINE_COLUMNS.wide : LINE_COLUMNS.narrow;
-    if (lane.consumers.length > 0) columns -= LINE_COLUMNS.waiting;
-    const fitting = records.toReversed().filter(({ isRepeat, ...record }) => {
-      columns -= Math.min(CHIP_COLUMNS, measureText(formatRecordName(record), COLUMNS)) + (isRepeat ? 8 : 3);
-      return columns >= 0;
-    });
-    return fitting.toReversed();
-  }
 </script>
 
 {#snippet partition()}
   <span class="name partition">
     <Label text={abbreviateNamePrefix(partitionName(lane))} shorten={fitPartition} />
-    {#if result?.otherCount}
-      <span class="others">{t('figure.delivery.others', { count: result.otherCount })}</span>
-    {:else}
-      <Omitted count={omitted.partitions} unit="partitions" />
-    {/if}
+    <Omitted count={omitted.partitions} unit="partitions" />
   </span>
 {/snippet}
 
-<section class={[tone, { long: isLong, result }]} aria-label={title}>
-  {#if title || verdict || isLong}
-    <p class="spread heading">
+<section class={[tone, { long: isLong }]} aria-label={title}>
+  {#if title || tone || isLong}
+    <p class="heading">
       <b>{title}</b>
       {#if isLong}
         {@render partition()}
       {/if}
-      {#if verdict && tone}
-        <b class="mark" style:color={tone === 'plain' ? undefined : `var(--${GLYPH_COLOURS[tone]})`}>
-          {#if tone !== 'plain'}
-            <Glyph name={tone} />
-          {/if}
-          {t(`figure.delivery.verdict.${verdict.kind}`, {
-            count: verdict.count,
-            keys:
-              examples.join(', ') ||
-              t('figure.delivery.records', {
-                count: verdict.count,
-                isLowerBound: String(verdict.isLowerBound),
-              }),
-          })}
-          {#if examples.length > 0}
-            <Omitted
-              count={verdict.count - examples.length}
-              unit={verdict.isLowerBound ? 'atLeast' : undefined}
-            />
-          {/if}
+      {#if tone}
+        <b class="mark" style:color="var(--{GLYPH_COLOURS[tone]})">
+          <Glyph name={tone} />
+          {t('figure.delivery.repeated', { count: repeats.length, keys: examples.join(', ') })}
+          <Omitted count={repeats.length - examples.length} />
         </b>
       {/if}
     </p>
   {/if}
-  <ul class="producers">
-    {#if omitted.producers > 0}
-      <li>
-        <Omitted count={omitted.producers} side={result ? 'more' : 'earlier'} unit={result && 'producers'} />
-      </li>
-    {/if}
-    {#each producers as { id, transactionalId, epoch, writes, isKilled, outcome }}
-      {const glyph = $derived(outcome === 'writeRejected' ? 'fenced' : (outcome ?? 'plain'))}
-      <li
-        class={['box', glyph, { killed: isKilled }]}
-        data-names={toProcessLabel(id)}
-        data-colour={GLYPH_COLOURS[glyph]}
-      >
-        <p class="spread">
-          <b>{t('figure.producerName', { id: toProcessLabel(id) })}</b>
-          {#if transactionalId !== null}
-            <b>{t('process.epoch', { epoch: epoch ?? t('process.noValue') })}</b>
-          {:else if writes}
-            <b>acks={writes.acks < 0 ? 'all' : writes.acks}</b>
-          {/if}
-        </p>
-        {#if transactionalId !== null}
-          <p class="id" title="transactional.id: {transactionalId}">
-            ID <Label text={abbreviateNamePrefix(transactionalId)} shorten={ids.fit} />
-          </p>
-        {:else if writes}
-          <p>{t(writes.isIdempotent ? 'figure.delivery.idempotent' : 'figure.delivery.notIdempotent')}</p>
-        {/if}
-        {#if outcome}
-          {const label = $derived(t(`figure.delivery.${outcome}`))}
-          <b class="mark" style:color="var(--{GLYPH_COLOURS[glyph]})">
-            <Glyph name={isKilled ? 'dead' : glyph} size={10} />
-            {isKilled ? t('figure.delivery.killed', { outcome: label }) : label}
-          </b>
-        {/if}
-      </li>
-    {/each}
-  </ul>
+  <ProducerCards {producers} omittedCount={omitted.producers} />
   <div class="log">
     {#if !isLong}
       {@render partition()}
@@ -170,10 +84,7 @@
   <span class="arrow" aria-hidden="true"><ArrowRight size={12} /></span>
   <div class="box consumer">
     <p class="name">read_committed</p>
-    <Omitted
-      count={omitted.received + (view.received?.length ?? 0) - (received?.length ?? 0)}
-      side="earlier"
-    />
+    <Omitted count={omitted.received} side="earlier" />
     {#if received?.length}
       <ol aria-label="read_committed">
         {#each received as { isRepeat, ...record }}
@@ -211,43 +122,23 @@
   .fails {
     border-color: var(--result-fails);
   }
-  .spread,
-  .mark,
-  .id {
+  .heading,
+  .mark {
     display: flex;
     align-items: center;
     gap: 0 4px;
   }
-  .spread {
-    flex-wrap: wrap;
-    justify-content: space-between;
-    font-size: 1.15em;
-  }
-  .id {
-    white-space: nowrap;
-  }
   .heading {
     grid-column: 1 / -1;
+    flex-wrap: wrap;
+    justify-content: space-between;
     padding-inline: 5px;
     font-size: 1.35em;
-  }
-  .producers {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 4px;
   }
   .box {
     padding: 2px 4px;
     border: 1px solid var(--line-strong);
     border-radius: var(--r-2);
-  }
-  .fenced {
-    border-color: var(--status-rejected);
-    background: var(--process-fenced-tint);
-  }
-  .killed {
-    border-style: dashed;
-    background: var(--bg-1);
   }
   .waits {
     color: var(--status-open);
@@ -266,10 +157,6 @@
     min-width: 0;
     margin: 0 auto -2px 10px;
     font-size: var(--fs-dense);
-  }
-  .others {
-    font-family: var(--font-ui);
-    white-space: nowrap;
   }
   .arrow {
     place-self: center;
@@ -302,7 +189,7 @@
     .long {
       grid-template-columns: minmax(14.8em, 22%) minmax(0, 1fr);
     }
-    .long .producers {
+    .long > :global(.producers) {
       grid-row: span 2;
     }
     .long .log {
@@ -329,14 +216,6 @@
     .long ol li {
       max-width: 12em;
       padding: 0 6px;
-    }
-    .result ol li {
-      max-width: 20em;
-    }
-    /* Only the partition's name gives way, so that the row keeps its height. */
-    .result .heading {
-      flex-wrap: nowrap;
-      white-space: nowrap;
     }
   }
   @container (max-width: 560px) {

@@ -6,6 +6,7 @@
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import type { Scene } from '#core/lab-api/views/story-views.ts';
   import { setOmittedLayers } from '../../../drawings/figure-layers.ts';
+  import { Labels } from '../../../drawings/labels/labels.ts';
   import LaneStack from '../../../drawings/lane/LaneStack.svelte';
   import { countLaneCells } from '../../../drawings/lane/lane-layout.ts';
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
@@ -30,6 +31,7 @@
     measureScene,
   } from './figure-size.ts';
   import PanelDiagram from './PanelDiagram.svelte';
+  import ResultPanel from './ResultPanel.svelte';
 
   interface Props {
     readonly scene: Scene;
@@ -60,6 +62,7 @@
     replicas: 'replica.name',
     disk: 'disk.name',
     delivery: 'figure.delivery',
+    results: 'figure.delivery',
   } as const;
 
   const {
@@ -148,13 +151,26 @@
             title={title?.[text.language]}
             {view}
             cellCount={countDeliveryCells(scene)}
-            isSelected={(lane, target) => !view.result?.isOriginal && isSelected(lane, target)}
-            onSelect={(target) => view.result?.isOriginal || onSelect(target)}
+            {isSelected}
+            {onSelect}
           />
         {:else}
           <p class="empty">{title ? `${title[text.language]}: ` : ''}{text.t('figure.noPartitions')}</p>
         {/if}
       {/each}
+    {:else if scene.diagram === 'results'}
+      {const labels = $derived(
+        new Labels(
+          scene.panels.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells.map(({ label }) => label))),
+          'content',
+        ),
+      )}
+      {#each scene.panels as panel}
+        <ResultPanel {panel} fitLabel={labels.fit} />
+      {/each}
+      {#if scene.footnote}
+        <p class="footnote">{scene.footnote[text.language]}</p>
+      {/if}
     {:else if scene.diagram === 'fencing'}
       <FencingFigure {scene} {isStage} wraps={!isStage && width < NARROW_WIDTH_PX} {isSelected} {onSelect} />
     {:else}
@@ -269,6 +285,15 @@
   }
   .stage .diagram .title {
     text-align: center;
+  }
+  .footnote {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  .stage .footnote {
+    font-size: 10.5px;
   }
   .empty {
     margin: auto;

@@ -1,8 +1,10 @@
 /** The room that a scene needs, in CSS pixels before it is enlarged. */
 
+import { countColumns, measureCell } from '#core/lab-api/experiment/result-figure.ts';
+import { PRODUCERS_MAX } from '#core/lab-api/views/delivery-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
-import type { Scene } from '#core/lab-api/views/story-views.ts';
+import type { Bilingual, Scene } from '#core/lab-api/views/story-views.ts';
 import { CELL_WIDTH_MIN } from '../../../drawings/lane/lane-geometry.ts';
 import { countLaneCells, measureStageLane } from '../../../drawings/lane/lane-layout.ts';
 import { findRejectionAtEnd } from '../../../drawings/lane/lane-rejected-writes.ts';
@@ -24,7 +26,9 @@ export const CELLS_BESIDE_CONSUMER_MAX = 9;
 /** The demo's logs fit `DELIVERY.width`. Those of an earlier version's demo are longer. */
 const LONG_DELIVERY = { row: 146, widthMax: 880 };
 /** A row with more cells than this takes `LONG_DELIVERY.widthMax`. */
-export const WIDE_CELLS_MIN = 11;
+const WIDE_CELLS_MIN = 11;
+/** The parts of a result. `margin` is the width beside a row's cells, and `column` that of a monospace character. */
+const RESULT = { margin: 400, column: 6.3, heading: 40, row: 24, groupRow: 31, producer: 54, line: 15 };
 const EPOCHS_HEIGHT = 132;
 const TITLE_HEIGHT = 18;
 const TABLES_HEIGHT = 130;
@@ -51,14 +55,10 @@ export function measureScene(
   if (scene.diagram === 'fencing') return scene.lanes.length > 1 ? TWO_LANE_FENCING : FENCING;
   if (scene.diagram === 'delivery') {
     const cells = countDeliveryCells(scene);
-    if (cells > CELLS_BESIDE_CONSUMER_MAX || scene.panels.some(({ view }) => view?.result))
+    if (cells > CELLS_BESIDE_CONSUMER_MAX)
       return {
         width: cells > WIDE_CELLS_MIN ? LONG_DELIVERY.widthMax : DELIVERY.width,
-        height: sum(
-          scene.panels.map(
-            ({ view }) => LONG_DELIVERY.row + (view?.result && view.omitted.producers ? TITLE_HEIGHT : 0),
-          ),
-        ),
+        height: scene.panels.length * LONG_DELIVERY.row,
       };
     const hasHeadings = !scene.omits?.includes('outcome') || scene.panels.some(({ title }) => title);
     return {
@@ -66,6 +66,7 @@ export function measureScene(
       height: scene.panels.length * (DELIVERY.row + (hasHeadings ? DELIVERY.heading : 0)),
     };
   }
+  if (scene.diagram === 'results') return measureResults(scene);
   if (scene.diagram === 'disk')
     return { width: DISK_WIDTH, height: isCompared ? SEGMENT_MAP_HEIGHT : DISK_HEIGHT };
   if (scene.diagram === 'system') {
@@ -89,6 +90,26 @@ export function measureScene(
     };
   }
   return { width: Math.max(DIAGRAM_WIDTH, measurePanels(scene)), height: DIAGRAM_HEIGHT };
+}
+
+function measureResults({ panels, footnote }: Extract<Scene, { diagram: 'results' }>) {
+  const columns = panels.flatMap(({ rows }) => rows.map(({ cells }) => sum(cells.map(measureCell))));
+  const width = Math.max(DELIVERY.width, Math.ceil(RESULT.margin + RESULT.column * Math.max(0, ...columns)));
+  const countLines = (scale: number, ...texts: (Bilingual<string> | undefined)[]) => {
+    const lengths = (['en', 'ko'] as const).map((language) =>
+      sum(texts.map((each) => countColumns(each?.[language] ?? ''))),
+    );
+    return Math.ceil((Math.max(...lengths) * RESULT.column * scale) / width);
+  };
+  const heights = panels.map(({ title, verdict, producers, rows, omittedPartitions, omittedGroups }) => {
+    const cards =
+      Math.min(PRODUCERS_MAX, producers.length) * RESULT.producer +
+      (producers.length > PRODUCERS_MAX ? RESULT.line : 0);
+    const logs = sum(rows.map(({ isolation }) => (isolation ? RESULT.groupRow : RESULT.row)));
+    const heading = RESULT.heading + (countLines(1.25, title, verdict?.text) - 1) * TITLE_HEIGHT;
+    return heading + Math.max(cards, logs + (omittedPartitions + omittedGroups > 0 ? RESULT.line : 0));
+  });
+  return { width, height: sum(heights) + countLines(0.9, footnote) * RESULT.line };
 }
 
 /** Returns true if a scene is larger above another than beside it. */
@@ -125,7 +146,13 @@ export function hasInsetTitles({ diagram, omits }: Scene): boolean {
 
 /** Returns the width that a scene's panels need side by side. Lanes are stacked and scroll, so they need none. */
 export function measurePanels(scene: Scene): number {
-  if (!('panels' in scene) || scene.diagram === 'lanes' || scene.diagram === 'delivery') return 0;
+  if (
+    !('panels' in scene) ||
+    scene.diagram === 'lanes' ||
+    scene.diagram === 'delivery' ||
+    scene.diagram === 'results'
+  )
+    return 0;
   const width =
     scene.diagram === 'sequence'
       ? Math.max(0, ...scene.panels.map(({ view }) => measureSequence(view)))

@@ -1,4 +1,4 @@
-/** The recipes are recorded on simulated time, and `fencepost rerun` plays them with real processes. */
+/** The recipes are recorded on simulated time, and `fencepost rerun` answers in its child process. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -59,7 +59,7 @@ it.each(sample(RUNS, { long: 1 }))(
     for (const path of [file, await driver.export()]) {
       const { status, out, err } = await runCli('rerun', path);
       expect([status, err], out).toEqual([0, '']);
-      expect(out).toMatch(/ 1 {2}Create .*\n.* 2 {2}.*The result is the same/s);
+      expect(out).toMatch(/ 1 {2}Create .*\n.* 2 {2}.*are the same as in the original run/s);
     }
   },
 );
@@ -70,16 +70,19 @@ describe('the first difference', () => {
     const saved = join(driver.folder, 'unfenced.fence');
     const { status, out } = await runCli('rerun', file, '--set', 'B:transactional.id=other', '--out', saved);
     expect(status, out).toBe(1);
-    expect(out).toMatch(/ 4 {2}Start B as a second instance of A\n +\[differs] Originally, A was fenced/);
     expect(out).toMatch(
-      /With another transactional.id for B.*shop.*other.*first differ at step 4.*INVALID_PRODUCER_EPOCH/s,
+      / 4 {2}Start B as a second instance of A\n +\[differs] In the recording, A was fenced/,
     );
+    expect(out).toMatch(/With transactional.id=other for B, .*A is not fenced.*was shop/s);
     const again = await runCli('rerun', saved);
     expect(again.status, again.out).toBe(0);
-    expect(again.out).not.toContain('fenced');
+    expect(again.out).not.toContain('was fenced');
+    expect(again.out).toMatch(/saved from a comparison.*With transactional.id=other for B/s);
+    const replaced = await findDifference(saved, '--set', 'B:transactional.id=third');
+    expect(replaced.conclusion).toMatch(/Changed: transactional.id=third for B \(was shop[^,]*\)\./);
   });
 
-  it('of auto-sent records is marked after the last step', async () => {
+  it('of auto-sent records belongs to no step', async () => {
     const lab = await startShop({ recordsPerTransaction: 1 });
     await lab.press('producers.startAuto', A);
     await lab.think(2_000);
@@ -87,7 +90,7 @@ describe('the first difference', () => {
     const file = await new ReplayLab(lab.sim).export();
     const { status, out } = await runCli('rerun', file, '--set', 'A:transactional.id=');
     expect(status, out).toBe(1);
-    expect(out).toMatch(/ 4 {2}.*\n.*whole run:\n +3 {2}.*\n +\[differs] Originally.*committed/);
+    expect(out).toMatch(/With no transactional.id for A, .* not committed/);
   });
 
   it('of a lost ACK with idempotence is that the record is stored once', async () => {
@@ -96,7 +99,9 @@ describe('the first difference', () => {
       description: expect.stringMatching(/^A sends/),
       original: { records: [{ status: 'stored', copies: 2, count: 1 }] },
       outcome: { records: [{ status: 'stored', copies: 1, count: 1 }] },
-      conclusion: expect.stringMatching(/enable.idempotence.*false.*true.*a duplicate.*stored once/),
+      conclusion: expect.stringMatching(
+        /^With enable.idempotence=true for A, .* is not stored twice.*was false/,
+      ),
     });
   });
 
@@ -118,7 +123,7 @@ describe('the first difference', () => {
     const [tv1, tv2] = version === 1 ? [original, outcome] : [outcome, original];
     expect(description).toBe("Deliver A's EndTxn request");
     expect([tv1?.errors, tv2?.errors]).toEqual([[], [{ process: 'A', name: 'PRODUCER_FENCED' }]]);
-    expect(conclusion).toMatch(new RegExp(`^With TV${other} instead of TV${version}.*x-2 was committed`));
+    expect(conclusion).toMatch(new RegExp(`^With TV${other}, x-2 is .*committed.*TV${version} → TV${other}`));
   });
 });
 

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The experiment that the lab plays: its next step and what went differently or, at its end, the verdict with its buttons. */
-  import { describeRerun } from '#core/lab-api/experiment/describe-rerun.ts';
-  import { describePlayed, describeStep, hasOtherSteps } from '#core/lab-api/experiment/describe-steps.ts';
+  import { describePlayed, describeStep } from '#core/lab-api/experiment/describe-steps.ts';
   import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
   import { useLabWindow } from '../../../../app/lab-window.svelte.ts';
   import { useText } from '../../../../i18n/use-text.svelte.ts';
@@ -18,7 +17,7 @@
   const text = useText();
   const { t } = text;
   const { next, end } = $derived(view);
-  const endStatus = $derived(end?.verdict === 'same' ? 'reached' : 'missed');
+  const endStatus = $derived(end?.isAsExpected ? 'reached' : 'missed');
 
   /** The latest difference since the previous press. A new timeout precedes the step of its number. */
   const note = $derived.by(() => {
@@ -48,7 +47,7 @@
   {:else}
     <span class="step">
       {#if next}
-        {const step = $derived(describeStep(next.step, text.language, hasOtherSteps(view.changes)))}
+        {const step = $derived(describeStep(next.step, text.language, view.addedCount > 0))}
         <b>{t('stepper.step', { step: next.number, count: view.stepCount })}</b>
         <span class="truncate" title={step}>{step}</span>
         {#if rerun.isBusy}
@@ -57,7 +56,7 @@
           >
         {/if}
       {:else if end}
-        <b>{describeRerun(view, text.language).headline}</b>
+        <b>{end.headline[text.language]}</b>
       {/if}
     </span>
     <span class="note">{note}</span>

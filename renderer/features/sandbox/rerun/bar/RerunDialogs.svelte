@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The dialogs of an experiment that the lab plays: the confirmation before it is stopped, and both results. */
+  /** The dialogs of an experiment that the lab plays: the confirmation before it is stopped, and its result. */
   import { useLabWindow } from '../../../../app/lab-window.svelte.ts';
   import { useText } from '../../../../i18n/use-text.svelte.ts';
   import Button from '../../../../ui/controls/Button.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Both results of an experiment that was run again, as on its last slide. */
+  /** The result of an experiment that was run again, as on its last slide. */
   import { LiveView } from '../../../../app/connection/live-view.svelte.ts';
   import { useLabWindow } from '../../../../app/lab-window.svelte.ts';
   import { useText } from '../../../../i18n/use-text.svelte.ts';

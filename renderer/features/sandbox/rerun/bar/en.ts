@@ -10,11 +10,11 @@ export const rerunBarEn = {
   'rerun.note': 'Step {number}: {text}',
   'rerun.newTimeout': 'A new timeout fired before step {number} ({step}). The result now depends on timing.',
   'rerun.rewound': 'This is an earlier moment. The experiment continues in the present.',
-  'rerun.showResult': 'Show both results',
+  'rerun.showResult': 'Show the result',
   'rerun.close': 'Close the experiment',
   'rerun.stop.title': 'Stop playing the experiment?',
   'rerun.stop.body':
-    'Step {number} and the later steps will not be played, and the results will not be compared. The temporary lab stays as it is.',
+    'Step {number} and the later steps will not be played, and the run will have no result. The temporary lab stays as it is.',
   'rerun.stop.cancel': 'Keep playing',
   'rerun.stop': 'Stop playing',
 } as const;

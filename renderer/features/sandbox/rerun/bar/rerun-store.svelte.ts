@@ -10,7 +10,7 @@ import { toControlAction } from './step-control.ts';
 /** Follows the experiment that the lab plays. Create it during component initialisation. */
 export class RerunStore {
   readonly live: LiveView<RerunView | null>;
-  /** Whether both results are on screen: in a dialog or, while presenting, as the last slide. */
+  /** Whether the result is on screen: in a dialog or, while presenting, as the last slide. */
   isResultShown = $state(false);
   /** Whether Next was pressed while a step was settling. That press takes effect afterwards. */
   isQueued = $state(false);
@@ -67,7 +67,7 @@ export class RerunStore {
     return this.#labWindow.labStore.sandboxProcesses.find(({ id }) => id === processIds?.[letter]);
   }
 
-  /** Plays the step on screen or, after the last one, shows both results. */
+  /** Plays the step on screen or, after the last one, shows the result. */
   async play(): Promise<void> {
     const { view } = this;
     if (this.isBusy) this.isQueued = true;

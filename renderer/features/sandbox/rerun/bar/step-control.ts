@@ -32,6 +32,8 @@ export function toControlAction(
     const { kind } = input.rule.action;
     return kind === 'loseResponse' || kind === 'loseRequest' ? { name: kind, process } : undefined;
   }
+  // The button would start an instance without the step's settings.
+  if (call === 'producers.startSecondInstance' && input.changes) return undefined;
   const name = CARD_COMMANDS.find((command) => call === `producers.${command}`);
   return name && { name, process };
 }

@@ -1,11 +1,11 @@
 <script lang="ts">
+  import type { SettingChange } from '#core/lab-api/experiment/experiment.ts';
   /** A client of an experiment, with the control that changes its settings and the changes made so far. */
   import {
     applyChanges,
     type ExperimentClient,
     toProperties,
   } from '#core/lab-api/experiment/experiment-clients.ts';
-  import type { SettingChange } from '#core/lab-api/experiment/experiment-contract.ts';
   import { classifyGuarantee } from '../../../../drawings/system/guarantee.ts';
   import { useText } from '../../../../i18n/use-text.svelte.ts';
   import Button from '../../../../ui/controls/Button.svelte';

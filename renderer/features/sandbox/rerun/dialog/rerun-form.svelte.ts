@@ -1,12 +1,12 @@
 import { SvelteSet } from 'svelte/reactivity';
-import type { Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import type { Experiment, ExperimentStep, SettingChange } from '#core/lab-api/experiment/experiment.ts';
 import {
   type ExperimentClient,
   listActors,
   listClients,
   toProperties,
 } from '#core/lab-api/experiment/experiment-clients.ts';
-import type { RerunOptions, SettingChange } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { StepCall } from '#core/lab-api/experiment/step-inputs.ts';
 import type { ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { toForm, toSettings } from '../../producer/producer-form.ts';
@@ -30,10 +30,13 @@ export class RerunForm {
   #firstStop: number;
   #changes: readonly SettingChange[] = $state.raw([]);
 
-  constructor(experiment: Experiment) {
+  /** A changed run is offered as its base with those changes, so that other changes replace them. */
+  constructor({ base, ...own }: Experiment) {
+    const experiment = base?.experiment ?? own;
     const { steps } = experiment;
     this.experiment = experiment;
-    this.transactionVersion = $state(experiment.transactionVersion);
+    this.#changes = base?.changes.settings ?? [];
+    this.transactionVersion = $state(base?.changes.transactionVersion ?? experiment.transactionVersion);
     this.#firstStop = $state(steps.findIndex((step) => !isSetup(step)) + 1 || 1);
   }
 

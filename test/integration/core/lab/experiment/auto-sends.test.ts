@@ -1,21 +1,10 @@
 import { expect, test } from 'vitest';
-import { requireNonNull } from '#core/base/assert.ts';
-import { contrastOutcomes } from '#core/lab-api/experiment/describe-outcomes.ts';
-import { describeRerun } from '#core/lab-api/experiment/describe-rerun.ts';
 import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
 import { formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
-import {
-  A,
-  findFirst,
-  giveOrders,
-  NOTE,
-  ORDERS,
-  readSteps,
-  startShop,
-} from '../../../../support/lab/shop-lab.ts';
+import { A, giveOrders, NOTE, ORDERS, readSteps, startShop } from '../../../../support/lab/shop-lab.ts';
 import type { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
 
@@ -25,8 +14,7 @@ test('runs an auto-send again, and compares the records after it step by step', 
   await lab.think(5_000);
   for (const name of ['stopAuto', 'send', 'abort'] as const) await lab.press(`producers.${name}`, A);
   const view = await (await startRerun(lab.sim)).play();
-  expect(view).toMatchObject({ omissions: ['autoSend'], end: { verdict: 'same' } });
-  expect(describeRerun(view, 'en').body).toContain('their errors are not compared');
+  expect(view).toMatchObject({ omissions: ['autoSend'], verdict: 'same' });
   expect(view.played[2]?.outcome.records).toContainEqual(expect.objectContaining({ isUncounted: true }));
   expect(view.played.at(-1)?.outcome.records.at(-1)).not.toHaveProperty('isUncounted');
 });
@@ -47,7 +35,7 @@ test.each([
   for (const pauseMs of [0, 9_000]) {
     const { play } = await startRerun(lab.sim, { transactionVersion: 1 });
     const view = await play((number) => (number === editNumber ? pauseMs : 0));
-    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(view.verdict, formatPlayed(view)).toBe('same');
   }
 });
 
@@ -64,7 +52,7 @@ test.each([0, 2])('repeats an auto-send whose first record was deleted, after %i
   for (const pauseMs of [9_000, 0]) {
     const rerun = await startRerun(sim);
     const view = await rerun.play((number) => (number === editNumber ? pauseMs : 0));
-    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(view.verdict, formatPlayed(view)).toBe('same');
     sim = rerun.sim;
     const logs = String(await readLogs(sim.lab));
     expect(logs).toContain(`ORD-${1002 + sent}`);
@@ -81,7 +69,7 @@ test('waits for an auto-send that finished its list, and counts the records afte
   const settings = [{ ...A, key: 'linger.ms', value: '6' }];
   const { sim, play } = await startRerun(lab.sim, { settings });
   const view = await play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
   expect(await readLogs(sim.lab)).toHaveLength((await readLogs(lab.sim.lab)).length);
 });
 
@@ -114,16 +102,16 @@ test.each([
   for (const pauseMs of [0, 5_000]) {
     const { sim, play } = await startRerun(lab.sim, { settings });
     const view = await play(() => pauseMs);
-    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(view.verdict, formatPlayed(view)).toBe('same');
     expect(await readLogs(sim.lab)).toEqual(logs);
   }
 });
 
 test.each([
   ['list', 'enable.idempotence', 'false', /stored twice/],
-  ['list', 'max.request.size', '1000', /Originally.*stored/],
+  ['list', 'max.request.size', '1000', /not stored/],
   ['pattern', 'enable.idempotence', 'false', /stored twice/],
-  ['pattern', 'max.request.size', '10', /Originally.*stored/],
+  ['pattern', 'max.request.size', '10', /not stored/],
 ])('reports what becomes of an auto-sent %s with another %s', async (kind, key, value, sentence) => {
   const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.idempotent };
   const lab = await startShop({ transactionalId: null, recordsPerTransaction: 1, config });
@@ -136,11 +124,10 @@ test.each([
   await lab.think(9_000);
   const play = async (change: { key: string; value: string }) =>
     (await startRerun(lab.sim, { settings: [{ ...A, ...change }] })).play();
-  expect((await play({ key: 'linger.ms', value: '6' })).end?.verdict).toBe('same');
+  expect((await play({ key: 'linger.ms', value: '6' })).verdict).toBe('same');
   const view = await play({ key, value });
-  expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
-  const { step, outcome } = requireNonNull(findFirst(view), 'a difference');
-  expect(contrastOutcomes(step.outcome, outcome, 'en').text).toMatch(sentence);
+  expect(view.verdict, formatPlayed(view)).toBe('differs');
+  expect(view.text).toMatch(sentence);
 });
 
 test("does not call a run the same that lacks an auto-send's aborted transaction", async () => {
@@ -151,7 +138,7 @@ test("does not call a run the same that lacks an auto-send's aborted transaction
   await lab.think(2_000);
   for (const name of ['kill', 'restart', 'stopAuto'] as const) await lab.press(`producers.${name}`, A);
   const view = await (await startRerun(lab.sim, { transactionVersion: 1 })).play(() => 2_000);
-  expect(view.end?.verdict, formatPlayed(view)).toBe('timing');
+  expect(view.verdict, formatPlayed(view)).toBe('deviated');
 });
 
 test('gives an auto-send its timer back when the run has ended or was stopped', async () => {
@@ -178,7 +165,7 @@ test('waits for the kill that ends an auto-send', async () => {
     await lab.think(2_000);
   }
   const view = await (await startRerun(lab.sim, { transactionVersion: 1 })).play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
 });
 
 const PATTERN = { key: 'ORD-{x}{n}', value: `${NOTE}{n}${NOTE}`, headers: [] };
@@ -197,7 +184,7 @@ test.each([
   for (const pauseMs of [0, 5_000]) {
     const { sim, play } = await startRerun(lab.sim, { settings: HARMLESS });
     const view = await play(() => pauseMs);
-    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(view.verdict, formatPlayed(view)).toBe('same');
     expect(await readLogs(sim.lab)).toEqual(logs);
   }
 });
@@ -220,7 +207,7 @@ test.each(['start', 'startSecondInstance'])(
     await lab.think(3_200);
     const { sim, play } = await startRerun(lab.sim, { settings: HARMLESS });
     const view = await play();
-    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(view.verdict, formatPlayed(view)).toBe('same');
     expect(await readLogs(sim.lab)).toEqual(await readLogs(lab.sim.lab));
   },
 );
@@ -233,7 +220,7 @@ test('reports what a kill does to an auto-send without its transactional ID', as
     await lab.press(`producers.${name}`, A);
   const settings = [{ ...A, key: 'transactional.id', value: null }];
   const view = await (await startRerun(lab.sim, { settings })).play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
+  expect(view.verdict, formatPlayed(view)).toBe('differs');
 });
 
 const KEYLESS = Array.from({ length: 400 }, (_, index) => ({
@@ -278,8 +265,8 @@ test.each(['startAuto', 'send'] as const)(
     const lab = await loseLeader(call, IN_ONE_PARTITION, { releaseAfterMs: 0 });
     const { sim, play } = await startRerun(lab.sim, { settings: ACKS_ALL });
     const view = await play();
-    expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
-    expect(describeRerun(view, 'en').body).toMatch(/Originally.*lost/);
+    expect(view.verdict, formatPlayed(view)).toBe('differs');
+    expect(view.text).toMatch(/(not|no longer) lost/);
     const listKeys = async (each: SimLab) => (await readLogs(each.lab)).join().match(/ORD-1003/g);
     expect(await listKeys(lab.sim)).toBeNull();
     expect(await listKeys(sim), formatPlayed(view)).toHaveLength(1);
@@ -293,8 +280,8 @@ test.each(['startAuto', 'send'] as const)(
     const lab = await loseLeader(call, IN_ONE_PARTITION);
     const { sim, play } = await startRerun(lab.sim, { settings: ACKS_ALL });
     const view = await play();
-    expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
-    expect(describeRerun(view, 'en').body).toMatch(/Originally.*lost/);
+    expect(view.verdict, formatPlayed(view)).toBe('differs');
+    expect(view.text).toMatch(/(not|no longer) lost/);
     expect(String(await readLogs(lab.sim.lab))).not.toContain('ORD-1003');
     expect(String(await readLogs(sim.lab))).toContain('ORD-1003');
     // Replication stays held after the kill, so a request can time out once.
@@ -309,8 +296,8 @@ test.each(['startAuto', 'send'] as const)(
     const view = await (
       await startRerun(lab.sim, { settings: [{ ...A, key: 'batch.size', value: '2048' }] })
     ).play();
-    expect(view.end?.verdict, formatPlayed(view)).toBe('incomplete');
-    expect(describeRerun(view, 'en').body).toContain('without a key');
+    expect(view.verdict, formatPlayed(view)).toBe('timing');
+    expect(view.text).toContain('depends on timing');
   },
 );
 
@@ -321,17 +308,17 @@ test('does not blame a second change for the number of lost keyless records', as
     { ...A, key: 'buffer.memory', value: '67108864' },
   ];
   const view = await (await startRerun(lab.sim, { settings })).play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('incomplete');
+  expect(view.verdict, formatPlayed(view)).toBe('timing');
 });
 
 test('reports the loss with acks=1 of an auto-send that had waited for replication', async () => {
   const lab = await loseLeader('startAuto', ORDERS, { acks: 'all' });
   const view = await (await startRerun(lab.sim, { settings: [{ ...A, key: 'acks', value: '1' }] })).play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('differs');
-  expect(describeRerun(view, 'en').body).toMatch(/this time.*lost/i);
+  expect(view.verdict, formatPlayed(view)).toBe('differs');
+  expect(view.text).toMatch(/(is|are) lost/);
 });
 
-test('does not compare how many records a lost ACK duplicates, which depends on the moments of the sends', async () => {
+test('reports that a lost ACK duplicates more auto-sent records if they linger', async () => {
   const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce };
   const lab = await startShop({ transactionalId: null, recordsPerTransaction: 1, autoRate: 20, config });
   await giveOrders(
@@ -343,6 +330,6 @@ test('does not compare how many records a lost ACK duplicates, which depends on 
   await lab.think(9_000);
   const { sim, play } = await startRerun(lab.sim, { settings: [{ ...A, key: 'linger.ms', value: '120' }] });
   const view = await play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.text, formatPlayed(view)).toMatch(/^With linger.ms=120 for A, .* stored twice/);
   expect((await readLogs(sim.lab)).length).toBeGreaterThan((await readLogs(lab.sim.lab)).length);
 });

@@ -1,4 +1,4 @@
-/** A random run that is run again has the same logs, and is never called different. `RERUN_SEEDS=1-500` runs more seeds. */
+/** A random run that is played again has the same logs. `RERUN_SEEDS=1-500` runs more seeds. */
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
@@ -24,20 +24,10 @@ test.each(sample(SEEDS, { long: 3 }))('repeats the run of seed %i', async (seed)
   const { sim, play } = await startRerun(original);
   const view = await play();
   expect(view.played.length).toBeGreaterThan(20);
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
   expect(await sim.settle(readLogs(sim.lab)), formatPlayed(view)).toEqual(
     await original.settle(readLogs(original.lab)),
   );
-});
-
-test.each(sample(SEEDS, { long: 2 }))('does not call a hasty run different (seed %i)', async (seed) => {
-  const original = await SimLab.start();
-  const pausesMs = [200, 500, 2_000, 40, 12_000];
-  let count = 0;
-  const think = () => original.settle(sleep(original.lab.clock, pausesMs[count++ % pausesMs.length] ?? 0));
-  await pressAtRandom(original.lab, seed, 30, think);
-  const view = await (await startRerun(original)).play();
-  expect(['same', 'timing'], formatPlayed(view)).toContain(view.end?.verdict);
 });
 
 /**
@@ -56,8 +46,7 @@ test.each([...new Set([236, 282, 289, 363, 366, 456, ...sample(SEEDS, { long: 1 
     const settings = ['A', 'B'].map((process) => ({ process, key: 'buffer.memory', value: '33554433' }));
     const { play } = await startRerun(original, { settings });
     const view = await play(() => (seed % 2 === 0 ? pick([0, 300, 2_000, 7_000]) : 0));
-    // Chance decides which processor leads a group, so that a step can name a message which another one has sent.
-    expect(['same', 'timing', 'incomplete'], formatPlayed(view)).toContain(view.end?.verdict);
+    expect(view.text, formatPlayed(view)).toContain('the result is the same');
   },
 );
 
@@ -97,7 +86,6 @@ test.each([...new Set([27, 30, 33, 61, 203, 241, ...sample(SEEDS, { long: 1 })])
     });
     const settings = [{ process: 'A', key: 'buffer.memory', value: '33554433' }];
     const view = await (await startRerun(original, { settings })).play();
-    // A processor that reads an auto-send can still be waiting for a timeout at its next step, which is then skipped.
-    expect(['same', 'timing', 'incomplete'], formatPlayed(view)).toContain(view.end?.verdict);
+    expect(view.text, formatPlayed(view)).toContain('the result is the same');
   },
 );

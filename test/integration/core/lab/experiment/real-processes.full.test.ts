@@ -27,6 +27,6 @@ test.each(SEEDS)('repeats the run of seed %i', { timeout: 600_000 }, async (seed
   await createLabHandlers(original)['experiments.start']({ unticked: [], settings: [], firstStop });
   const view = await createLabHandlers(running.lab)['experiments.next']({ number: firstStop });
   expect(running.lab.brokerCount).toBe(original.brokerCount);
-  expect(view?.end?.verdict, view ? formatPlayed(view) : '').toBe('same');
+  expect(view?.end?.isAsExpected, view ? formatPlayed(view) : '').toBe(true);
   await vi.waitFor(async () => expect(await readLogs(running.lab)).toEqual(logs), 30_000);
 });

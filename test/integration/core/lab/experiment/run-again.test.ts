@@ -1,4 +1,4 @@
-/** What the lab records, and how the player judges runs that differ by a change, by timing or by what cannot be repeated. */
+/** What the lab records, and how the player plays it. */
 
 import { parse } from 'valibot';
 import { expect, test, vi } from 'vitest';
@@ -6,10 +6,11 @@ import { UNRECORDED_COMMANDS } from '#core/lab/experiment/record-calls.ts';
 import { labContract } from '#core/lab-api/contract.ts';
 import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experiment.ts';
 import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { sandboxContract } from '#core/lab-api/sandbox-contract.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
-import { formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
+import { ask, formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
 import {
   A,
   B,
@@ -71,26 +72,25 @@ test('records a zombie by letters, without the commands that the lab refused or 
   );
 });
 
-test('a changed run has the same records, and is itself an experiment that repeats', async () => {
+test('a changed run has the same records, and repeats with its stored changes', async () => {
   const lab = await startShop();
   await playZombie(lab);
-  const changed = await startRerun(lab.sim, {
-    settings: [{ ...B, key: 'transactional.id', value: 'other' }],
-  });
-  const view = await changed.play();
-  expect(view.changes.settings).toEqual([
-    { ...B, key: 'transactional.id', value: 'other', was: 'order-svc' },
-  ]);
-  expect(view.end?.verdict).toBe('differs');
-  expect(findFirst(view)).toMatchObject({
+  const settings = [{ ...B, key: 'transactional.id', value: 'other' }];
+  const answer = await ask(lab.sim, { settings });
+  expect(answer.verdict).toBe('differs');
+  expect(findFirst(answer)).toMatchObject({
     number: 7,
     step: { outcome: { fenced: ['A'] } },
     outcome: { fenced: [] },
   });
+  const changed = await startRerun(lab.sim, { settings });
+  const view = await changed.play();
+  expect(view.verdict, formatPlayed(view)).toBe('differs');
+  expect(answer.text).toContain(view.end?.headline.en);
   const logs = await changed.sim.settle(readLogs(changed.sim.lab));
   expect(logs.filter((line) => line.includes('ORD-1002'))).toHaveLength(2);
-  const again = await startRerun(changed.sim);
-  expect((await again.play()).end?.verdict).toBe('same');
+  const again = await startRerun(changed.sim, changed.sim.lab.rerun?.readBase()?.changes);
+  expect((await again.play()).verdict).toBe('differs');
   expect(await again.sim.settle(readLogs(again.sim.lab))).toEqual(logs);
 });
 
@@ -113,20 +113,20 @@ test('repeats a timeout that fired while the user was thinking, without waiting 
   const { sim, play } = await startRerun(lab.sim);
   const startMs = sim.lab.clock.nowMs();
   const view = await play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
   expect(view.played[4]?.outcome.errors).toHaveLength(1);
   expect(sim.lab.clock.nowMs() - startMs).toBeLessThan(10_000);
 
   const slow = await (await startRerun(lab.sim)).play((number) => (number === 4 ? 75_000 : 0));
-  expect(slow).toMatchObject({ newTimeout: null, end: { verdict: 'same' } });
+  expect(slow).toMatchObject({ newTimeout: null, verdict: 'same' });
 });
 
-test('tells a timeout that only the speaker caused as a matter of timing', async () => {
+test('says that a run went differently after a timeout that only the speaker caused', async () => {
   const lab = await startShop({ transactionTimeoutMs: 60_000 });
   for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
   const view = await (await startRerun(lab.sim)).play((number) => (number === 4 ? 75_000 : 0));
   expect(view.newTimeout).toMatchObject({ number: 4, step: { call: 'transactions.skipToTimeout' } });
-  expect(view.end?.verdict, formatPlayed(view)).toBe('timing');
+  expect(view.verdict, formatPlayed(view)).toBe('deviated');
 });
 
 test('counts a command of the user as the next step if it equals it, and as a change if not', async () => {
@@ -136,16 +136,18 @@ test('counts a command of the user as the next step if it equals it, and as a ch
   const user = new StepLab(sim);
   await user.press('topics.create', { topic: 'aside', partitions: 1 });
   await user.press('producers.send', A);
-  expect(player.describe()).toMatchObject({ next: { number: 4 }, changes: { addedCount: 1 } });
-  expect((await play()).end?.verdict).toBe('same');
+  expect(player.describe()).toMatchObject({ next: { number: 4 }, addedCount: 1 });
+  expect((await play()).verdict).toBe('same');
 });
 
-test('skips impossible steps, and does not call the run complete', async () => {
+test('drops the steps that cannot be performed without an unticked one', async () => {
   const lab = await startShop();
   await playZombie(lab);
-  const view = await (await startRerun(lab.sim, { unticked: [1] })).play();
-  expect(view.played.map(({ reason }) => reason?.text)).toContain('Producer A does not exist.');
-  expect(view.end?.verdict).toBe('incomplete');
+  const view = await (await startRerun(lab.sim, { unticked: [7] })).play();
+  expect(view.verdict, formatPlayed(view)).toBe('same');
+  expect(view.played.map(({ step }) => step.call).slice(5)).toEqual(
+    ['pause', 'resume', 'send'].map((name) => `producers.${name}`),
+  );
 });
 
 test('creates the topics and clients of an earlier visit first, and says that their data is missing', async () => {
@@ -169,7 +171,7 @@ test('creates the topics and clients of an earlier visit first, and says that th
   expect(omissions).toEqual(['earlierData']);
   const rerun = await startRerun(sim);
   const view = await rerun.play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
   expect(await rerun.sim.settle(readLogs(rerun.sim.lab))).toEqual([
     'A running ',
     expect.stringMatching(/ORD-1002 committed 0/),
@@ -187,7 +189,7 @@ test('makes one step of the pauses in typing, also in the middle of a list', asy
   }
   await lab.press('producers.send', A);
   const view = await (await startRerun(lab.sim)).play();
-  expect(view).toMatchObject({ omissions: [], stepCount: 6, end: { verdict: 'same' } });
+  expect(view).toMatchObject({ omissions: [], stepCount: 6, verdict: 'same' });
 });
 
 test('does not send a record that was deleted before it was sent', async () => {
@@ -196,9 +198,7 @@ test('does not send a record that was deleted before it was sent', async () => {
     await lab.press(`producers.${name}`, A);
   await giveOrders(lab, ORDERS.toSpliced(1, 1), 1);
   const unticked = readSteps(lab).flatMap(({ call }, index) => (/kill|restart/.test(call) ? index + 1 : []));
-  const { sim, play } = await startRerun(lab.sim, { unticked });
-  expect(findFirst(await play())?.reason?.key).toBe('lab.rerun.cutList');
-  expect(String(await readLogs(sim.lab))).not.toContain('ORD-1002');
+  await expect(startRerun(lab.sim, { unticked })).rejects.toThrow(labMessage('lab.rerun.cutList').text);
 });
 
 test('repeats a run that replaced a list unsent, unless the replacement is unticked', async () => {
@@ -210,8 +210,7 @@ test('repeats a run that replaced a list unsent, unless the replacement is untic
     [[], 'same'],
     [[4], 'incomplete'],
   ] as const) {
-    const view = await (await startRerun(lab.sim, { unticked })).play();
-    expect(view.end?.verdict, formatPlayed(view)).toBe(verdict);
+    expect((await ask(lab.sim, { unticked })).verdict).toBe(verdict);
   }
 });
 
@@ -256,7 +255,7 @@ test('takes an error and its exception for one, also if a step begins between th
   const names = readSteps(lab).flatMap(({ outcome }) => outcome.errors.map(({ name }) => name));
   expect(names).toEqual(['INVALID_RECORD', 'InvalidRecordException']);
   const view = await (await startRerun(lab.sim)).play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
 });
 
 test('kills the clients and skips the other steps once the logs are too large', async () => {
@@ -273,7 +272,7 @@ test('kills the clients and skips the other steps once the logs are too large', 
     Array(2).fill(expect.stringContaining('1 GiB')),
   );
   expect(sim.lab.processes.get('A').state).toBe('dead');
-  expect(view.end?.verdict).toBe('incomplete');
+  expect(view.verdict).toBe('deviated');
 });
 
 test.each([4, 5])('sends keyless records to the same partitions again (seed %i)', async (seed) => {
@@ -282,24 +281,8 @@ test.each([4, 5])('sends keyless records to the same partitions again (seed %i)'
   await lab.press('producers.setRecords', { ...A, records: { template } });
   await playZombie(lab);
   const { sim, play } = await startRerun(lab.sim);
-  expect((await play()).end?.verdict).toBe('same');
+  expect((await play()).verdict).toBe('same');
   expect(await readLogs(sim.lab)).toEqual(await readLogs(lab.sim.lab));
-});
-
-test('does not blame a change for the number of duplicates if the user did not wait for the retries', async () => {
-  const config = { ...DEFAULT_SETTINGS.config, ...GUARANTEES.atLeastOnce };
-  const lab = await startShop({ transactionalId: null, recordsPerTransaction: 3, config });
-  await giveOrders(
-    lab,
-    ORDERS.map((order) => ({ ...order, partition: 0 })),
-  );
-  await lab.press('faults.add', { match: { api: 'Produce' }, action: { kind: 'loseResponse' } });
-  for (const name of ['send', 'rewindList'] as const) await lab.press(`producers.${name}`, A);
-  await lab.think(9_000);
-  const play = async (key: string, value: string) =>
-    (await startRerun(lab.sim, { settings: [{ ...A, key, value }] })).play();
-  expect((await play('batch.size', '1')).end?.verdict).toBe('timing');
-  expect((await play('enable.idempotence', 'true')).end?.verdict).toBe('differs');
 });
 
 test('ends the linger of a stepped batch at the next delivery, however fast the broker is', async () => {

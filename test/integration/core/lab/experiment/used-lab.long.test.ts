@@ -5,7 +5,7 @@ import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
-import { formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
+import { ask, formatPlayed, readLogs, startRerun } from '../../../../support/lab/experiment-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
@@ -41,7 +41,8 @@ async function playExport({ sim }: StepLab, topics: string[], options: Partial<R
   const rerun = await startRerun(sim, { ...opened, ...options });
   const startMs = rerun.sim.lab.clock.nowMs();
   const view = await rerun.play();
-  return { view, sim: rerun.sim, tookMs: rerun.sim.lab.clock.nowMs() - startMs };
+  const { played } = await ask(sim, { ...opened, ...options });
+  return { view, played, sim: rerun.sim, tookMs: rerun.sim.lab.clock.nowMs() - startMs };
 }
 
 test('a pattern continues with the same keys as in the original, which decide what a lost ACK repeats', async () => {
@@ -58,7 +59,7 @@ test('a pattern continues with the same keys as in the original, which decide wh
   await lab.think(2_000);
   for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
   const { view, sim } = await playExport(lab, ['orders']);
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
   const readKeys = async (each: SimLab) =>
     (await each.settle(readLogs(each.lab))).flatMap((line) => / \w-\d /.exec(line)?.[0].trim() ?? []).sort();
   const keys = await readKeys(sim);
@@ -79,7 +80,7 @@ test('does not wait for a broker to leave the ISR of a topic that was not export
   await lab.think(5_000);
   await lab.press('producers.send', A);
   const { view, tookMs } = await playExport(lab, ['orders']);
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
   expect(tookMs).toBeLessThan(10_000);
 });
 
@@ -91,7 +92,7 @@ test('passes over the roll of a segment that only had earlier records', async ()
   await lab.press('topics.rollSegment', { topic: 'orders', partition: 0, isConfirmed: true });
   await add(lab);
   const { view } = await playExport(lab, ['orders']);
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
 });
 
 test('does not blame a change for what a processor made of earlier records', async () => {
@@ -103,8 +104,8 @@ test('does not blame a change for what a processor made of earlier records', asy
   await lab.think(6_000);
   for (const settings of [[], [{ ...B, key: 'transactional.id', value: 'other' }]]) {
     const { view } = await playExport(lab, ['orders', 'enriched'], { settings });
-    expect(view.end?.verdict, formatPlayed(view)).toBe('incomplete');
-    expect(view.played.at(-1)?.reason?.text).toContain('cannot be compared');
+    expect(view.verdict, formatPlayed(view)).toBe(settings.length > 0 ? 'timing' : 'deviated');
+    expect(view.omissions).toEqual(['earlierData']);
   }
 });
 
@@ -120,15 +121,15 @@ test('finds the difference of a processor that had already read the earlier reco
   await lab.press('producers.send', A);
   await lab.think(2_000);
   const topics = ['orders', 'enriched'];
-  expect((await playExport(lab, topics)).view.end?.verdict).toBe('same');
+  expect((await playExport(lab, topics)).view.verdict).toBe('same');
   const settings = [{ ...B, key: 'transactional.id', value: null }];
-  expect((await playExport(lab, topics, { settings })).view.end?.verdict).toBe('differs');
+  expect((await playExport(lab, topics, { settings })).view.verdict).toBe('differs');
 });
 
 test.each([
-  ['all its steps', [1, 2, 3], true],
-  ['only its first step', [1], false],
-])('the new run exports nothing of a topic after unticking %s', async (_, unticked, hasResult) => {
+  ['all its steps', [1, 2, 3]],
+  ['only its first step', [1]],
+])('the new run exports nothing of a topic after unticking %s', async (_, unticked) => {
   const lab = new StepLab(await SimLab.start(1));
   const template = { key: 'secret-{n}', value: 'secret', headers: [] };
   await add(lab, { ...AT_LEAST_ONCE, topic: 'secret', template });
@@ -141,7 +142,7 @@ test.each([
   await play();
   const text = [...(await readEntries(await new ReplayLab(sim).export())).values()].join('\n');
   expect(text.includes('secret')).toBe(false);
-  expect(text.includes('quotedTopics')).toBe(hasResult);
+  expect(text.includes('quotedTopics')).toBe(true);
 });
 
 test('keeps the steps after a retry that came while the user worked on another topic', async () => {
@@ -153,9 +154,9 @@ test('keeps the steps after a retry that came while the user worked on another t
   await lab.think(10_000);
   await lab.press('producers.send', A);
   const { view } = await playExport(lab, ['orders']);
-  expect(view, formatPlayed(view)).toMatchObject({ stepCount: 4, end: { verdict: 'same' } });
+  expect(view, formatPlayed(view)).toMatchObject({ stepCount: 4, verdict: 'same' });
   const settings = [{ ...A, key: 'enable.idempotence', value: 'true' }];
-  const { played } = (await playExport(lab, ['orders'], { settings })).view;
+  const { played } = await playExport(lab, ['orders'], { settings });
   expect(played.map(({ status }) => status)).toEqual(['same', 'same', 'differs', 'same']);
 });
 
@@ -174,6 +175,6 @@ test('finds the first difference although a client of another topic was at work'
   await lab.think(4_000);
   await lab.press('producers.send', B);
   const settings = [{ ...B, key: 'enable.idempotence', value: 'true' }];
-  const { played } = (await playExport(lab, ['orders'], { settings })).view;
+  const { played } = await playExport(lab, ['orders'], { settings });
   expect(played.map(({ status }) => status)).toEqual(['same', 'same', 'differs', 'same']);
 });

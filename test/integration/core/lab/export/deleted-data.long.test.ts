@@ -1,7 +1,4 @@
 /** No export has a deleted record or the data of an unticked topic. `DELETION_SEEDS=1-100` runs more seeds. */
-import { readFileSync } from 'node:fs';
-import { constants, inflateRawSync } from 'node:zlib';
-import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
 import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
@@ -9,9 +6,9 @@ import type { ExperimentView } from '#core/lab-api/experiment/experiment.ts';
 import { listActors } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { ExportTopicView, SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
 import { selectTopics } from '../../../../../renderer/features/snapshots/export/select-topics.ts';
+import { findMarkers } from '../../../../support/lab/find-markers.ts';
 import {
   isOfDeletedRecord,
-  MARKER,
   MarkedLab,
   type Marker,
   TOPIC_NAMES,
@@ -30,30 +27,6 @@ const SEEDS =
     ? Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index)
     : [5, 12, 13, 34];
 const ACTION_COUNT = 24;
-const GZIP = { magic: Buffer.from([0x1f, 0x8b, 0x08]), headerSize: 10 };
-
-/** Returns the markers in a file, in its ZIP entries, and in every gzip stream within those. */
-async function findMarkers(path: string): Promise<ReadonlySet<string>> {
-  const file = readFileSync(path);
-  const entries = /\.(fence|zip)$/.test(path)
-    ? await new ZipReader(new Uint8ArrayReader(new Uint8Array(file)), { useWebWorkers: false }).getEntries()
-    : [];
-  const parts = [file];
-  for (const entry of entries)
-    if (!entry.directory) parts.push(Buffer.from(await entry.getData(new Uint8ArrayWriter())));
-  for (const part of parts.slice(1))
-    for (let at = part.indexOf(GZIP.magic); at >= 0; at = part.indexOf(GZIP.magic, at + 1))
-      try {
-        parts.push(
-          inflateRawSync(part.subarray(at + GZIP.headerSize), { finishFlush: constants.Z_SYNC_FLUSH }),
-        );
-      } catch {
-        // Other bytes can look like the start of a stream.
-      }
-  const found = parts.flatMap((part) => part.toString('latin1').match(MARKER) ?? []);
-  // A following byte can look like a letter.
-  return new Set(found.map((text) => text.slice(0, 'MK0000'.length)));
-}
 
 /** A source, and what it has of the model. */
 interface Origin {

@@ -5,11 +5,12 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { EXPERIMENT_LIMITS, type Experiment } from '#core/lab-api/experiment/experiment.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { deleteRecords } from '../../../../support/lab/delete-records.ts';
-import { formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
+import { ask, formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { setList } from '../../../../support/lab/set-list.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
@@ -55,7 +56,7 @@ async function read(driver: ReplayLab, path: string) {
 async function expectToRepeat(driver: ReplayLab, path: string): Promise<Experiment> {
   const { play, player } = await startRerun(driver.sim, await driver.open(path));
   const view = await play();
-  expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+  expect(view.verdict, formatPlayed(view)).toBe('same');
   return player.plan.experiment;
 }
 
@@ -84,7 +85,7 @@ test('keeps the steps and every list that they sent from, also in an export of t
   const experiment = await expectToRepeat(driver, path);
   expect(experiment.omissions).toEqual([]);
   const opened = await driver.open(path);
-  expect(await read(driver, await driver.export(opened))).toEqual({ experiment });
+  expect(await read(driver, await driver.export(opened))).toEqual(await read(driver, path));
   expect(await driver.call('snapshots.plan', { ...EVERYTHING, ...opened })).toMatchObject({
     unsentRecordCount: 3,
   });
@@ -241,7 +242,7 @@ describe('an unsent record that was deleted from its list', () => {
       if (!name.startsWith('records/')) for (const [key] of String(bytes).matchAll(/ORD-\d+/g)) keys.add(key);
     for (const [key] of (await readText(path)).matchAll(/ORD-\d+/g)) expect(keys).toContain(key);
     const own = await (await startRerun(driver.sim)).play();
-    expect(own.end?.verdict, formatPlayed(own)).toBe('same');
+    expect(own.verdict, formatPlayed(own)).toBe('same');
     await expectToRepeat(driver, path);
   });
 
@@ -255,12 +256,12 @@ describe('an unsent record that was deleted from its list', () => {
     await setList(driver.call, process, orders);
     await lab.press('producers.send', { process });
     const view = await (await startRerun(driver.sim)).play();
-    expect(view.end?.verdict, formatPlayed(view)).toBe('same');
+    expect(view.verdict, formatPlayed(view)).toBe('same');
     await expectToOmit(driver);
   });
 
   test.each([
-    [8, 'differs'],
+    [8, 'same'],
     [3, 'incomplete'],
     [2, 'incomplete'],
   ])('at index %i gives a run that sends further the verdict %s', async (index, verdict) => {
@@ -268,10 +269,9 @@ describe('an unsent record that was deleted from its list', () => {
     await setList(driver.call, process, orders, { position: 2 });
     // Without the kill and the restart, the second Send takes the third and fourth records.
     const opened = await driver.open(await driver.export());
-    const view = await (await startRerun(driver.sim, { ...opened, unticked: [4, 5] })).play();
-    expect(view.end?.verdict, formatPlayed(view)).toBe(verdict);
-    const reasons = new Set(view.played.flatMap(({ reason }) => reason?.key ?? []));
-    expect([...reasons]).toEqual(verdict === 'incomplete' ? ['lab.rerun.cutList'] : []);
+    const answer = await ask(driver.sim, { ...opened, unticked: [4, 5] });
+    expect(answer.verdict, formatPlayed(answer)).toBe(verdict);
+    expect(answer.text === labMessage('lab.rerun.cutList').text).toBe(verdict === 'incomplete');
   });
 });
 

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeInstallation } from '#core/host/installation.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { WorkerLauncher } from '#core/lab/experiment/simulation/worker-launcher.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { ComparePlan } from '#core/lab-api/compare/compare-contract.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
@@ -10,7 +11,7 @@ import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
-import { WorkerLauncher } from '../../../../support/lab/worker-launcher.ts';
+import { THIS_PROCESS } from '../../../../support/lab/this-process.ts';
 import { createTestDirectory } from '../../../../support/system/files.ts';
 
 const PLAN: ComparePlan = { setting: 'compression.type', values: ['none', 'gzip'], partitions: 1, rate: 0 };
@@ -35,7 +36,7 @@ beforeAll(async () => {
   const platform = createNodePlatform();
   lab = await Lab.start({
     platform,
-    launcher: new WorkerLauncher(platform),
+    launcher: new WorkerLauncher(platform, THIS_PROCESS),
     createClusterDirectory() {
       const path = `${root}/cluster`;
       fs.mkdirSync(path);

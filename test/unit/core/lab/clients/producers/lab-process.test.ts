@@ -21,6 +21,7 @@ async function launch(pauseMethod: 'signal' | 'pipe') {
     findTopic: () => undefined,
     lists: { find: () => undefined, sent: new SentRecords() },
     findFrame: () => null,
+    getPlaying: () => undefined,
     takeOver: () => ({ letter: 'x', number: 0 }),
   });
   const stuck = { osPid: 1, send: vi.fn(), pause: vi.fn(), resume: vi.fn(), kill: vi.fn() };

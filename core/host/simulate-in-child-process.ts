@@ -1,0 +1,30 @@
+import { fork } from 'node:child_process';
+import { onAbort, TaskCancelledError } from '#core/base/task.ts';
+import type { Simulator } from '#core/lab/experiment/rerun.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { resolveChildProgram } from './entries.ts';
+
+/** Answers a question in a process of its own, so that the lab and its clients keep running. That process writes no file. */
+export const simulateInChildProcess: Simulator = (question, signal) => {
+  const { path, execArgv } = resolveChildProgram('simulation');
+  const child = fork(path, [], {
+    execArgv: [...execArgv],
+    env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+    serialization: 'advanced',
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+  });
+  let removeListener = (): void => undefined;
+  return new Promise<Awaited<ReturnType<Simulator>>>((resolve, reject) => {
+    removeListener = onAbort(signal, () => reject(new TaskCancelledError()));
+    child.once('message', resolve);
+    child.on('error', reject);
+    child.once('exit', (code, exitSignal) =>
+      resolve({ failure: labMessage('lab.rerun.exited', { status: String(exitSignal ?? code) }) }),
+    );
+    // Ignore errors from a closing channel; the exit is reported separately.
+    child.send(question, () => undefined);
+  }).finally(() => {
+    removeListener();
+    child.kill('SIGKILL');
+  });
+};

@@ -1,0 +1,13 @@
+/** Entry point of the simulation process. It answers one question from `simulateInChildProcess`, and exits when the lab does. */
+import type { Question } from '#core/lab/experiment/rerun.ts';
+import { answerQuestion } from '#core/lab/experiment/simulation/answer-question.ts';
+import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
+import { describeInstallation } from './installation.ts';
+import { TERMINAL_SIGNALS } from './termination.ts';
+
+const host = { installation: describeInstallation(), cpu: new NodeCpuMeter(), osPid: process.pid };
+
+process.on('message', async (question: Question) => process.send?.(await answerQuestion(host, question)));
+process.on('disconnect', () => process.exit(0));
+// The lab receives these too, and ends this process.
+for (const signal of TERMINAL_SIGNALS) process.on(signal, () => undefined);

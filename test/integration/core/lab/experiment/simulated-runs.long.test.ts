@@ -1,0 +1,123 @@
+/** What a simulated run must not get wrong, what a changed run remembers, and where notes go. */
+import { expect, test } from 'vitest';
+import { SeededRandom } from '#core/base/seeded-random.ts';
+import { readRunText } from '#core/lab/export/drafts.ts';
+import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { ask, formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { A, B, giveOrders, readSteps, startShop } from '../../../../support/lab/shop-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+
+const OTHER_ID = [{ ...B, key: 'transactional.id', value: 'other' }];
+
+/** B sends again what the paused A has not committed, and A then tries to commit. */
+async function fenceZombie(lab: StepLab): Promise<void> {
+  for (const name of ['send', 'commit', 'send', 'pause', 'startSecondInstance'] as const)
+    await lab.press(`producers.${name}`, A);
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, B);
+  for (const name of ['resume', 'commit'] as const) await lab.press(`producers.${name}`, A);
+}
+
+test.each(['gzip', 'snappy', 'lz4', 'zstd'])('gives large %s batches no simulated time', async (codec) => {
+  const config = { ...DEFAULT_SETTINGS.config, 'batch.size': '900000', 'request.timeout.ms': '100' };
+  const lab = await startShop({ recordsPerTransaction: 1_000, config });
+  const random = new SeededRandom(1);
+  const orders = Array.from({ length: 3_000 }, (_, index) => ({
+    key: `ORD-${index}`,
+    value: JSON.stringify({ order: index, signature: random.nextBytes(400).toString('hex') }),
+    headers: [],
+  }));
+  await giveOrders(lab, orders);
+  await lab.press('consumers.start', {
+    ...{ topic: 'shop.orders', groupId: 'billing', output: null },
+    ...{ isolation: 'read_committed', commitMode: 'auto' },
+  });
+  for (const name of ['send', 'commit', 'send', 'abort', 'send', 'commit'] as const)
+    await lab.press(`producers.${name}`, A);
+  await lab.think(5_000);
+  const settings = [{ ...A, key: 'compression.type', value: codec }];
+  const [first, second] = [await ask(lab.sim, { settings }), await ask(lab.sim, { settings })];
+  expect(first.text, formatPlayed(first)).toMatch(
+    /the result is the same. billing receives each of 2,000 records once.$/,
+  );
+  expect(second.played).toEqual(first.played);
+});
+
+test('fires the timeout of a long pause, and shortens an idle night', async () => {
+  const lab = await startShop({ transactionTimeoutMs: 120_000 });
+  await lab.press('producers.send', A);
+  await lab.think(150_000);
+  await lab.press('producers.commit', A);
+  lab.sim.passTime(12 * 3_600_000);
+  for (const name of ['kill', 'restart', 'send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  expect((await ask(lab.sim)).verdict).toBe('same');
+  const answer = await ask(lab.sim, { settings: [{ ...A, key: 'transaction.timeout.ms', value: '600000' }] });
+  expect([answer.verdict, answer.text]).toEqual([
+    'differs',
+    expect.stringMatching(/A is not fenced|not aborted/),
+  ]);
+});
+
+test('changes a client of an earlier visit', async () => {
+  const { sim } = await startShop();
+  for (const name of ['send', 'commit'] as const) await new StepLab(sim).press(`producers.${name}`, A);
+  await sim.relaunch();
+  const lab = new StepLab(sim);
+  await lab.press('producers.restart', A);
+  await lab.think(3_000);
+  await fenceZombie(lab);
+  const { verdict, text } = await ask(sim, { settings: OTHER_ID });
+  expect([verdict, text]).toEqual(['differs', expect.stringContaining('ORD-1003 is stored twice')]);
+  const harmless = await ask(sim, { settings: [{ ...A, key: 'linger.ms', value: '6' }] });
+  expect(harmless.verdict).toBe('same');
+});
+
+test('stores the corrected base with a changed run, and replaces its changes', async () => {
+  const lab = await startShop();
+  await lab.press('topics.create', { topic: 'mistake', partitions: 1 });
+  await fenceZombie(lab);
+  const first = await startRerun(lab.sim, { unticked: [3], settings: OTHER_ID });
+  const { end } = await first.play();
+  const driver = new ReplayLab(first.sim);
+  const opened = await driver.open(await driver.export());
+  const view = await driver.call('experiments.read', opened);
+  const { experiment, changes } = ('experiment' in view && view.experiment.base) || expect.unreachable();
+  expect([experiment.steps.length, changes.settings]).toEqual([readSteps(lab).length - 1, OTHER_ID]);
+
+  const again = await (await startRerun(first.sim, { ...opened, ...changes })).play();
+  expect([again.verdict, again.end?.headline]).toEqual(['differs', end?.headline]);
+  const replaced = await ask(first.sim, { ...opened, transactionVersion: 1 });
+  expect(replaced.text).toMatch(/^With TV1, /);
+  expect(replaced.text).not.toContain('twice');
+});
+
+test('keeps each note with its step, in a run that lacks an earlier one', async () => {
+  const lab = await startShop();
+  await lab.press('topics.create', { topic: 'mistake', partitions: 1 });
+  await fenceZombie(lab);
+  const readNoted = async (driver: ReplayLab, notes: readonly object[]) => {
+    const { steps } = await driver.read({ subject: 'sandbox' });
+    return notes.map(
+      (note) => steps.find(({ seq }) => 'seq' in note && seq >= Number(note.seq))?.en.headline,
+    );
+  };
+  const original = new ReplayLab(lab.sim);
+  const { steps } = await original.read({ subject: 'sandbox' });
+  const notes = steps
+    .filter(({ en }) => /fenc|commit/i.test(en.headline))
+    .map(({ seq, en }) => ({ seq, text: `Say: ${en.headline}` }));
+  expect(notes.length).toBeGreaterThan(2);
+  const { sim, play } = await startRerun(lab.sim, { unticked: [3], notes });
+  await play();
+  const kept = readRunText(sim.lab, 'sandbox', sim.lab.demo).notes;
+  expect(kept.map(({ text }) => text)).toEqual(notes.map(({ text }) => text));
+  expect(await readNoted(new ReplayLab(sim), kept)).toEqual(await readNoted(original, notes));
+});
+
+test('does not call a record lost that queues behind a held request', async () => {
+  const lab = await startShop({ transactionalId: null, config: { ...DEFAULT_SETTINGS.config, acks: '0' } });
+  await lab.press('producers.send', A);
+  await lab.press('faults.startStepping', A);
+  for (const _ of [1, 2, 3]) await lab.press('producers.send', A);
+  expect((await ask(lab.sim)).text).toMatch(/^ORD-1002, ORD-1003 and ORD-1004 are not stored/);
+});
