@@ -7,7 +7,7 @@ import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-view
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { Checkpoint } from '../clients/producers/checkpoint.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
-import { createNoProcessError, type StartOptions } from '../clients/producers/process-manager.ts';
+import { createNoProcessError } from '../clients/producers/process-manager.ts';
 import { validateProducer } from '../clients/producers/validate-producer.ts';
 import type { Lab } from '../lab.ts';
 import {
@@ -61,9 +61,8 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     },
     'producers.start': (settings) => startProcess(lab, settings, 'sandbox'),
     'producers.startSecondInstance': ({ process: processId }) => {
-      const firstInstance = processes.get(processId);
-      const { settings, workspace, listCheckpoint } = firstInstance;
-      return startProcess(lab, settings, workspace, { listCheckpoint, firstInstance });
+      const { settings, workspace, listCheckpoint } = processes.get(processId);
+      return startProcess(lab, settings, workspace, listCheckpoint);
     },
     'producers.restart': async ({ process: id }) => {
       await prepareRecords(lab, processes.get(id).settings);
@@ -173,10 +172,10 @@ export async function startProcess(
   lab: Lab,
   settings: ProducerSettings,
   workspace: Workspace,
-  continued: Omit<StartOptions, 'workspace'> = {},
+  listCheckpoint?: Checkpoint,
 ): Promise<ProcessView> {
   await prepareLaunch(lab, settings, workspace);
-  const { process } = await lab.processes.start(settings, { workspace, ...continued });
+  const { process } = await lab.processes.start(settings, { workspace, listCheckpoint });
   return describeProcess(lab, process);
 }
 

@@ -186,6 +186,6 @@ function startSecondInstance(
     const [from, to] = [lab.processes.get(first.id).settings.transactionalId, settings.transactionalId];
     if (from !== to && from !== null && to !== null) lab.processes.recordNumbers.copy(from, to);
     const checkpoint = from === to ? first.listCheckpoint : new Checkpoint(first.listCheckpoint.decided);
-    return startProcess(lab, settings, 'sandbox', { listCheckpoint: checkpoint, firstInstance: first });
+    return startProcess(lab, settings, 'sandbox', checkpoint);
   });
 }

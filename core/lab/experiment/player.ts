@@ -156,7 +156,14 @@ export class Player implements Rerun {
     lab.stateReporter.flush();
     const seq = lab.history.last;
     const { hasRecordedSum } = this.#checker;
-    const reading = readResult(lab, this.#ledger, this.#performer.toLetter, new Task({ clock: lab.clock }));
+    const base = comparison?.base.experiment ?? experiment;
+    const reading = readResult(
+      lab,
+      this.#ledger,
+      this.#performer.toLetter,
+      base,
+      new Task({ clock: lab.clock }),
+    );
     this.#autoSends.release();
     const result = await reading;
     const findings = listFindings(result);

@@ -111,8 +111,6 @@ export class LabProcess implements ProcessListener {
   pausedOsState: string | null = null;
   /** Where a restart continues its list. Its other instances share it. */
   listCheckpoint = new Checkpoint();
-  /** The client of which it was started as a second instance. */
-  firstInstance: LabProcess | undefined;
   readonly #options: LabProcessOptions;
   /** The commands that await a response, by command ID. */
   readonly #pending = new Map<

@@ -34,12 +34,10 @@ export interface ProcessManagerOptions {
   readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
 }
 
-/** How a process is started. */
-export interface StartOptions {
+interface StartOptions {
   readonly workspace: Workspace;
   /** That of the instance whose list it continues. */
   readonly listCheckpoint?: Checkpoint | undefined;
-  readonly firstInstance?: LabProcess | undefined;
 }
 
 /** A sandbox client of an earlier visit or of a log snapshot. */
@@ -134,13 +132,12 @@ export class ProcessManager {
    */
   async start(
     settings: ProducerSettings,
-    { workspace, listCheckpoint, firstInstance }: StartOptions,
+    { workspace, listCheckpoint }: StartOptions,
   ): Promise<StartedProcess> {
     this.#checkCapacity();
     this.#options.admit(workspace, settings);
     const process = this.#register(settings, workspace);
     if (listCheckpoint) process.listCheckpoint = listCheckpoint;
-    process.firstInstance = firstInstance;
     try {
       return await this.#launch(process);
     } catch (error) {

@@ -87,7 +87,7 @@ export function describeChanges({ settings, transactionVersion }: ChangeList, la
   });
   if (transactionVersion) {
     const { was, value } = transactionVersion;
-    changes.unshift({ name: `TV${value}`, details: `TV${was} → TV${value}` });
+    changes.unshift({ name: `TV${value}`, details: format(language, 'change.version', { was, value }) });
   }
   const [a = '', b, ...others] = changes.map(({ name }) => name);
   const both = b === undefined ? a : format(language, 'and', { a, b });

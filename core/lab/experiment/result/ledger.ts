@@ -16,8 +16,8 @@ export interface Slot {
 /** One call of `send()`. */
 export interface Send {
   readonly record: SentRecord;
-  /** The first of the instances that continue the same records. */
-  readonly family: LabProcess;
+  /** Its client's. */
+  readonly label: string;
   /** The sends of its OS process, and its place among them. */
   readonly launch: readonly Send[];
   readonly index: number;
@@ -54,7 +54,6 @@ export class Ledger {
   readonly #launches = new Map<string, Send[]>();
   /** The records of each batch. Its report can arrive before or after the broker has appended it. */
   readonly #batches = new Map<string, readonly (Send | undefined)[]>();
-  readonly #families = new Map<LabProcess | string, LabProcess>();
 
   /** @param seed See `Playing`. */
   constructor({ bus, history, processes }: LabContext, seed = 0) {
@@ -121,14 +120,14 @@ export class Ledger {
 
   #onRecords(process: LabProcess, { sent, batches, acknowledged }: RecordsReport): void {
     const launch = this.#launches.get(process.id) ?? [];
-    const family = this.#findFamily(process);
+    const { label } = process;
     const inputs = this.#present.get(process.settings.consumer?.topic ?? '')?.byOffset;
     for (const record of sent) {
       const { origin } = record;
       const input =
         origin && 'offset' in origin ? inputs?.get(`${origin.partition} ${origin.offset}`) : undefined;
       const topic = this.#getTopic(record.topic);
-      const send = { record, family, launch, index: launch.length, topic, input, isAcknowledged: false };
+      const send = { record, label, launch, index: launch.length, topic, input, isAcknowledged: false };
       launch.push(send);
       this.sends.push(send);
     }
@@ -138,18 +137,6 @@ export class Ledger {
         batch.indexes.map((index) => launch[index]),
       );
     for (const send of acknowledged.map((index) => launch[index])) if (send) send.isAcknowledged = true;
-  }
-
-  /** Clients continue the same records if one is a second instance of the other, or if they share a group or else a transactional ID. */
-  #findFamily(process: LabProcess): LabProcess {
-    const known = this.#families.get(process);
-    if (known) return known;
-    const { consumer, transactionalId } = process.settings;
-    const shared = consumer ? `group ${consumer.groupId}` : transactionalId && `id ${transactionalId}`;
-    const { firstInstance } = process;
-    const family = firstInstance ? this.#findFamily(firstInstance) : this.#families.get(shared ?? '');
-    for (const key of shared ? [process, shared] : [process]) this.#families.set(key, family ?? process);
-    return family ?? process;
   }
 }
 

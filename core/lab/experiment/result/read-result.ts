@@ -5,6 +5,8 @@ import type { Copy, CopyStatus } from '#core/history/entities.ts';
 import { listOutputTopics } from '#core/history/handlers/processes.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { isEndedLate } from '#core/history/transaction.ts';
+import type { Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import { renameClients, sumOutcomes } from '#core/lab-api/experiment/outcome.ts';
 import { RESULT_LIMITS, type ResultProducer } from '#core/lab-api/experiment/result-figure.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
@@ -22,16 +24,19 @@ type Placed = Pick<ResultCopy, 'status' | 'isWaiting' | 'isEndedLate'>;
 /**
  * Closes a ledger, and returns the result of its lab at this moment.
  * @param toLetter Returns the letter under which the result lists a client.
+ * @param base The experiment without its changes.
  */
 export async function readResult(
   lab: Lab,
   ledger: Ledger,
   toLetter: (label: string) => string,
+  base: Experiment,
   task: YieldingTask,
 ): Promise<RunResult> {
   ledger.close();
   // The lab goes on while the records are read, so its state is taken first.
-  const outcome = sumOutcomes(lab.recorder.read().steps.map((step) => step.outcome));
+  const { steps } = lab.recorder.read();
+  const outcome = sumOutcomes(steps.map((step) => step.outcome));
   const { errors, fenced } = renameClients(outcome, toLetter);
   const held = lab.history.faults.held
     .values()
@@ -45,7 +50,13 @@ export async function readResult(
     return { topic, placed, producers: listProducers(lab, topic, placed, toLetter) };
   });
   const findSend = ({ copy, index }: Slot) => ledger.listSends(copy.attempt)[index];
-  const { records, byTopic } = await identifyRecords(ledger, findSend, toLetter, task);
+  // A change of an ID must not make other records of them. Only a client that the user has added is missing from the base.
+  const [baseFirsts, ownFirsts] = [findFirstInstances(base.steps), findFirstInstances(steps)];
+  const toFirst = (label: string) => {
+    const own = toLetter(ownFirsts.get(label) ?? label);
+    return baseFirsts.get(toLetter(label)) ?? baseFirsts.get(own) ?? own;
+  };
+  const { records, byTopic } = await identifyRecords(ledger, findSend, toFirst, task);
   for (const [send, record] of records) record.isAcknowledged ||= send.isAcknowledged && !isOnItsWay(send);
   const topics: ResultTopic[] = [];
   for (const { topic, placed, producers } of states) {
@@ -87,11 +98,26 @@ export async function readResult(
   return { topics, errors, fenced };
 }
 
+/** Returns for each client the first of those that continue the same records: second instances, and those that share a group or else a transactional ID. */
+function findFirstInstances(steps: readonly ExperimentStep[]): ReadonlyMap<string, string> {
+  const firsts = new Map<string, string>();
+  for (const { process, index, settings } of listClients(steps)) {
+    const step = steps[index];
+    const { consumer, transactionalId } = settings;
+    const shared = consumer ? `group ${consumer.groupId}` : transactionalId && `id ${transactionalId}`;
+    const first = firsts.get(
+      step?.call === 'producers.startSecondInstance' ? step.input.process : (shared ?? ''),
+    );
+    for (const key of shared ? [process, shared] : [process]) firsts.set(key, first ?? process);
+  }
+  return firsts;
+}
+
 /** Returns the record of each send, and the distinct records of each topic by ID. */
 async function identifyRecords(
   { sends }: Ledger,
   findSend: (slot: Slot) => Send | undefined,
-  toLetter: (label: string) => string,
+  toFirst: (label: string) => string,
   task: YieldingTask,
 ) {
   const records = new Map<Send, ResultRecord>();
@@ -109,7 +135,7 @@ async function identifyRecords(
   for (const send of sends) {
     await task.yieldIfDue();
     const { key, value, keyCrc, valueCrc } = send.record;
-    const letter = toLetter(send.family.label);
+    const letter = toFirst(send.label);
     const id = `${letter} ${describeOrigin(send, letter)} ${keyCrc} ${valueCrc}`;
     const known = byTopic.get(send.topic) ?? new Map<string, ResultRecord>();
     const record = known.get(id) ?? { id, key, value, keyCrc, isAcknowledged: false, copies: [] };

@@ -42,6 +42,7 @@ const en = {
   'change.unset': 'no {key}',
   'change.count': '{count, number} changes',
   'change.was': '{setting} for {process} (was {was})',
+  'change.version': 'TV{value} (was TV{was})',
   'change.wasUnset': 'not set',
   and: '{a} and {b}',
   with: 'With {change}, {clause}.',
@@ -77,7 +78,7 @@ const en = {
 export type ResultTextKey = keyof typeof en;
 
 const DONE = '{isGone, select, true {되지 않습니다} other {됩니다}}';
-const REPEATEDLY = '{times, plural, =0 {여러 번} other {#번}}';
+const REPEATEDLY = '{isGone, select, true {중복으로} other {{times, plural, =0 {여러 번} other {#번}}}}';
 const GETS = '{isGone, select, true {받지 않습니다} other {받습니다}}';
 const EXISTS = '{isGone, select, true {있지 않습니다} other {있습니다}}';
 const ONCE =
@@ -117,6 +118,7 @@ const ko: Record<ResultTextKey, string> = {
   'change.unset': '{key} 미설정',
   'change.count': '{count, number}가지 변경',
   'change.was': '{process}의 {setting}(원래 값: {was})',
+  'change.version': 'TV{value}(원래 값: TV{was})',
   'change.wasUnset': '미설정',
   and: '{a}, {b}',
   with: '{change} 적용 시 {clause}.',

@@ -73,7 +73,7 @@ async function compare(host: SimulationHost, base: Replayed, changes: ChangeList
   const control = await playControl(host, base, {});
   const { durationsMs } = control;
   const playChanged = async (unchanged: SimulatedResult, seed: number) => {
-    const changed = await simulateRun(host, script, { durationsMs, seed });
+    const changed = await simulateRun(host, script, { base: experiment, durationsMs, seed });
     const looseTopics = listUnequalAutoSends(unchanged.result, changed.result);
     return {
       changed,

@@ -4,7 +4,7 @@ import { type Message, MessageError } from '#core/base/message.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import { Task } from '#core/base/task.ts';
 import { threadPool } from '#core/base/thread-pool.ts';
-import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
+import type { Experiment, ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { addOutcomes, isSameOutcome, NO_OUTCOME, toRecorded } from '#core/lab-api/experiment/outcome.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { drainMicrotasks, SimClock } from '#core/sim/sim-clock.ts';
@@ -53,6 +53,8 @@ export class IncompleteRunError extends MessageError {
 export interface RunOptions {
   /** 0 gives the clients the random choices of an ordinary sandbox. */
   readonly seed?: number;
+  /** The script's experiment before it was changed. */
+  readonly base?: Experiment;
   /** The time from each step to the next, and from the last to the end of the auto-sends. By default they are the recorded ones. */
   readonly durationsMs?: readonly number[];
   /** Makes each step last until it has its recorded outcome. */
@@ -138,7 +140,8 @@ class SimulatedRun {
       durationsMs.push(await this.#letStepLast(performer, index));
     }
     const isRepeated = await this.#finish(lab);
-    const result = await readResult(lab, ledger, performer.toLetter, new Task({ clock: this.#clock }));
+    const { base = experiment } = this.#options;
+    const result = await readResult(lab, ledger, performer.toLetter, base, new Task({ clock: this.#clock }));
     const recorded = { ...lab.recorder.read(), omissions: experiment.omissions };
     const recording = {
       ...(await readScript(recorded, (list) => lab.processes.loadKeptRecords(list))),

@@ -71,9 +71,9 @@
                     <Glyph name={status} size={10} />
                   {/if}
                   <span class="label"><Label text={label} shorten={fitLabel} /></span>
-                  {#if mark}
-                    <span class="mark">{t(`figure.result.${mark}`)}</span>
-                  {/if}
+                {/if}
+                {#if mark}
+                  <span class="mark">{t(`figure.result.${mark}`)}</span>
                 {/if}
               </li>
             {/each}
@@ -213,15 +213,15 @@
   .waiting .mark {
     color: var(--status-open);
   }
-  .marker-commit,
-  .marker-abort {
+  .marker-commit:not(.fault),
+  .marker-abort:not(.fault) {
     flex: none;
     padding: 0 3px;
     border: 0;
     background: var(--status-committed);
     color: var(--bg-2);
   }
-  .marker-abort {
+  .marker-abort:not(.fault) {
     background: var(--status-aborted);
   }
   @container (max-width: 640px) {

@@ -123,7 +123,7 @@ describe('the first difference', () => {
     const [tv1, tv2] = version === 1 ? [original, outcome] : [outcome, original];
     expect(description).toBe("Deliver A's EndTxn request");
     expect([tv1?.errors, tv2?.errors]).toEqual([[], [{ process: 'A', name: 'PRODUCER_FENCED' }]]);
-    expect(conclusion).toMatch(new RegExp(`^With TV${other}, x-2 is .*committed.*TV${version} → TV${other}`));
+    expect(conclusion).toMatch(new RegExp(`^With TV${other}, x-2 is .*committed.*was TV${version}`));
   });
 });
 

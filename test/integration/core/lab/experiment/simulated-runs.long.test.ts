@@ -5,7 +5,8 @@ import { readRunText } from '#core/lab/export/drafts.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { ask, formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
-import { A, B, giveOrders, readSteps, startShop } from '../../../../support/lab/shop-lab.ts';
+import { setList } from '../../../../support/lab/set-list.ts';
+import { A, B, giveOrders, ORDERS, readSteps, startShop } from '../../../../support/lab/shop-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
 
 const OTHER_ID = [{ ...B, key: 'transactional.id', value: 'other' }];
@@ -120,4 +121,19 @@ test('does not call a record lost that queues behind a held request', async () =
   await lab.press('faults.startStepping', A);
   for (const _ of [1, 2, 3]) await lab.press('producers.send', A);
   expect((await ask(lab.sim)).text).toMatch(/^ORD-1002, ORD-1003 and ORD-1004 are not stored/);
+});
+
+test('knows the records of a producer that shared its transactional ID only without the change', async () => {
+  const lab = await startShop();
+  await lab.press('producers.send', A);
+  await lab.press('producers.start', {
+    ...DEFAULT_SETTINGS,
+    topic: 'shop.orders',
+    transactionalId: 'order-svc',
+  });
+  await lab.sim.settle(setList(new ReplayLab(lab.sim).call, 'B', ORDERS));
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, B);
+  await lab.press('producers.commit', A);
+  const { verdict, text } = await (await startRerun(lab.sim, { settings: OTHER_ID })).play();
+  expect([verdict, text]).toEqual(['differs', expect.stringContaining('ORD-1001 is stored twice')]);
 });
