@@ -73,8 +73,6 @@ const autoSend = v.object({
   process: letter,
   /** The sends that it has begun since its launch. */
   sendCount: v.optional(integerBetween(0, OFFSET_MAX), 0),
-  /** The index of the next record of its list, or the last `{n}` of its pattern. */
-  position: integerBetween(0, OFFSET_MAX),
   /** True if it is still at work, or in a transaction. */
   isSending: v.boolean(),
 });

@@ -18,14 +18,8 @@ export function hasEnded({ state }: LabProcess): boolean {
 }
 
 /** Returns how far a client's auto-send has got. */
-export function describeAutoSend(client: LabProcess): AutoSendProgress {
-  const { label, state, settings, autoSendCount, listPosition, generatedCount, isSending } = client;
-  return {
-    process: label,
-    sendCount: autoSendCount,
-    position: settings.list ? listPosition : generatedCount,
-    isSending: isSending && state !== 'dead',
-  };
+export function describeAutoSend({ label, state, autoSendCount, isSending }: LabProcess): AutoSendProgress {
+  return { process: label, sendCount: autoSendCount, isSending: isSending && state !== 'dead' };
 }
 
 /** Returns the auto-sends that were on during a step. `endedIds` are the clients that had ended before it. */
