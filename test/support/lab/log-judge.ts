@@ -17,7 +17,11 @@ interface Watched {
   readonly lab: Lab;
   readonly sends: { readonly producer: object; readonly name: string; isAcknowledged: boolean }[];
   /** `place` is a topic, a partition and an offset. */
-  readonly polls: { readonly isProcessor: boolean; readonly place: string }[];
+  readonly polls: {
+    readonly groupId: string | undefined;
+    readonly isProcessor: boolean;
+    readonly place: string;
+  }[];
 }
 
 /** Returns the result of `simulate`, and the harms in each lab that it has started. */
@@ -54,10 +58,14 @@ function watchPolls({ bus, processes }: Lab): Watched['polls'] {
   const polls: Watched['polls'] = [];
   bus.subscribe(({ type, data }) => {
     if (type !== 'process.polled') return;
-    const isProcessor = processes.get(data.process).settings.consumer?.role === 'processor';
+    const { groupId, role } = processes.get(data.process).settings.consumer ?? {};
     for (const { partition, fromOffset, toOffset } of data.runs ?? [])
       for (let offset = fromOffset; offset < toOffset; offset++)
-        polls.push({ isProcessor, place: `${data.topic} ${partition} ${offset}` });
+        polls.push({
+          groupId,
+          isProcessor: role === 'processor',
+          place: `${data.topic} ${partition} ${offset}`,
+        });
   });
   return polls;
 }
@@ -87,12 +95,15 @@ async function listHarms({ lab, sends, polls }: Watched): Promise<readonly Harm[
   const acknowledged = sends.filter(({ isAcknowledged }) => isAcknowledged);
   const copies = await readCopies(lab);
   const deliverable = copies.filter(({ isDeliverable }) => isDeliverable);
-  const received = polls.flatMap(({ isProcessor, place }) => {
+  const received = polls.flatMap(({ place, ...reader }) => {
     const copy = copies.find((each) => each.place === place);
-    return copy ? { ...copy, isProcessor } : expect.unreachable(`No log has ${place}`);
+    return copy ? { ...copy, ...reader } : expect.unreachable(`No log has ${place}`);
   });
-  const listRepeats = (all: readonly { name: string }[]) =>
-    all.filter(({ name }, index) => all.findIndex((each) => each.name === name) < index);
+  const listRepeats = (all: readonly { name: string; groupId?: string | undefined }[]) =>
+    all.filter(
+      ({ name, groupId }, index) =>
+        all.findIndex((each) => each.name === name && each.groupId === groupId) < index,
+    );
   // The copy of a record that two instances sent does not tell whose it is.
   const resent = listRepeats(sends).map(({ name }) => name);
   const stored = sends.flatMap(({ producer, name }) => {
