@@ -68,10 +68,16 @@ export function runRerun(file: string, args: RerunArguments): Promise<number> {
   const print = (line: string) => (args.json ? undefined : printLine(escapeUnprintable(line)));
   return withTemporaryLab(async (running, signal) => {
     try {
-      const { source, title, changes, question, stored } = await open(running.lab, file, given, signal);
+      const { source, title, changes, question, stored, isReplaced } = await open(
+        running.lab,
+        file,
+        given,
+        signal,
+      );
       if (title) print(title);
       for (const omission of question.experiment.omissions)
         print(`Note: ${describeOmission(omission, 'en')}`);
+      if (isReplaced) print('Note: These changes replace the ones with which the run was saved.');
       const simulate = requireNonNull(running.lab.simulate, 'a simulator');
       const { verdict, played, ...own } = conclude(await simulate(question, signal));
       const comparison = stored ? conclude(await simulate(stored, signal)).sentences : [];
@@ -133,6 +139,7 @@ async function open(lab: Lab, file: string, given: Changes, signal: AbortSignal)
       ...{ source, changes, title: (await readArchiveText(lab, source, task)).title },
       question: own ? { ...own, unticked: [], changes: undefined } : asked,
       stored: own && asked,
+      isReplaced: base !== undefined && isGiven,
     };
   } catch (error) {
     throw isGiven && error instanceof LabError && error.failure.code === 'BAD_INPUT'

@@ -111,6 +111,23 @@ test('a run without one of its sends names no wrong record, and cannot lose its 
   await expect(dialog.getByRole('region', { name: 'Not repeated' })).toContainText('from step 2 on');
 });
 
+test('a pattern is left out with its only send, and the end gets no tick', async ({ page, lab }) => {
+  const [ui, guide] = [new LabPage(page), new RecipePage(page)];
+  await lab.user.commitRoutinely(await lab.user.startProducer('till'), 1);
+  const template = { key: 'card', value: 'SECRET-4111', headers: [] };
+  await lab.call('producers.setRecords', { process: 'A', records: { template } });
+  await lab.call('producers.send', { process: 'A' });
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  await ui.button('Run again').click();
+  await page.getByRole('dialog').getByRole('checkbox').last().uncheck();
+  await expect(page.getByRole('row', { name: /Change what A sends.*left out/ })).toBeVisible();
+  await Promise.all([page.waitForEvent('load'), ui.button('Start').click()]);
+  await guide.finish();
+  await guide.expectStatus('ended');
+  expect(JSON.stringify(await lab.call('experiments.read', {}))).not.toContain('SECRET');
+});
+
 test('the bar reports a new timeout at once, and the last slide follows with the same key', async ({
   page,
   lab,

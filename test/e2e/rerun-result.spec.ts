@@ -25,7 +25,7 @@ const CASES: { readonly [name: string]: Case } = {
   'a zombie that writes': {
     play: (user) => user.fenceZombie({}, 'send'),
     options: { settings: CHANGES.otherId },
-    verdicts: [/ORD-5 and ORD-6 are not stored/, /ORD-3 and ORD-4 are waiting/],
+    verdicts: [/each of 4 records once.*ORD-5/s, /ORD-3 and ORD-4 are waiting/],
   },
   'a lost ACK': {
     play: (user) => user.loseAck({ template: { ...ORDER_PATTERN, key: null } }),

@@ -123,7 +123,7 @@ async function giveTalk(page: Page): Promise<{ words: string[]; cells: string[][
     await readSlide();
     if (slides.words.length < CELL_COUNTS.length) await page.keyboard.press('Space');
   }
-  await bar.expectStatus('reached');
+  await bar.expectStatus('ended');
   await bar.showResults();
   await readSlide();
   return slides;
@@ -172,6 +172,24 @@ test('a corrected talk can be given with Space on the next day', async ({ deskto
   const { words } = await giveTalk(window.page);
   expect(words.at(-2)).toMatch(/rejected/);
   expect(words.at(-1)).toMatch(/same as in the original run/);
+});
+
+test('a changed talk ends on what followed, which a child process has worked out', async ({ desktop }) => {
+  const window = await desktop.start();
+  const { page, labPage } = window;
+  await prepareTalk(window);
+  await labPage.button('Run again').click();
+  await page
+    .getByRole('region', { name: 'Consumer C' })
+    .getByRole('radio', { name: 'read_uncommitted' })
+    .click();
+  await Promise.all([page.waitForEvent('load'), labPage.button('Start').click()]);
+  const bar = new RecipePage(page);
+  await bar.finish();
+  await bar.showResults();
+  await expect(page.getByRole('dialog')).toContainText(
+    /With isolation.level=read_uncommitted for C, \S+ receives ORD-1002 twice/,
+  );
 });
 
 for (const brokerCount of [1, 3])

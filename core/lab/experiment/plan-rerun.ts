@@ -18,6 +18,7 @@ import type { Lab } from '../lab.ts';
 import type { Source, SourceExperiment } from '../sources/source.ts';
 import { listMoments } from '../views/moments/list-moments.ts';
 import { findNotedMoment } from '../views/story/noted-moment.ts';
+import { listMomentTopics } from '../views/story/project-story.ts';
 import type { Question, RerunPlan, StepNote } from './rerun.ts';
 import { readScript } from './script.ts';
 
@@ -42,7 +43,9 @@ export async function readQuestion(
   const experiment = found.experiment.base?.experiment ?? found.experiment;
   const versions = [
     experiment,
-    ...experiment.steps.flatMap(({ call, input }) => (call === 'lab.setTransactionVersion' ? input : [])),
+    ...experiment.steps.flatMap(({ call, input }, index) =>
+      call === 'lab.setTransactionVersion' && !unticked.includes(index + 1) ? input : [],
+    ),
   ];
   const was = versions.find((each) => each.transactionVersion !== transactionVersion)?.transactionVersion;
   const changes = {
@@ -81,13 +84,17 @@ export async function planRerun(
   const originalNumbers =
     changed?.recording.numbers.map((number) => base.numbers[number - 1] ?? 1) ?? base.numbers;
   const findNumber = (original: number) => originalNumbers.findLastIndex((each) => each <= original) + 1;
+  // A timeout can fire a little early, during the step before its own.
+  const isKept = (number: number) =>
+    base.numbers.includes(number) ||
+    (experiment.steps[number - 1]?.origin === 'timer' && !unticked.includes(number));
   const plan = {
     title,
     experiment: recording.experiment,
     lists: recording.lists,
     firstStop: findNumber(firstStop - 1) + 1,
     notes: stepNotes.flatMap((note) =>
-      unticked.includes(note.number) ? [] : { ...note, number: Math.max(1, findNumber(note.number)) },
+      isKept(note.number) ? { ...note, number: Math.max(1, findNumber(note.number)) } : [],
     ),
     isOriginal: false,
   };
@@ -113,7 +120,8 @@ function toStepNote(note: Note, steps: readonly ExperimentStep[], { state }: Sou
   const number = steps.findLastIndex((step) => step.seq < (seq ?? 0)) + 1;
   if (seq === undefined || (number === 0 && !('seq' in note))) return undefined;
   const moment = state && findNotedMoment(listMoments(state.history), seq);
-  return { number: Math.max(1, number), text: note.text, moment: moment?.name };
+  const topics = moment ? listMomentTopics(moment) : [];
+  return { number: Math.max(1, number), text: note.text, moment: moment?.name, topics };
 }
 
 /** Returns the changes that change something, each with the value that it replaces. */

@@ -11,6 +11,7 @@ import type { StoryStep } from '#core/lab-api/views/story-views.ts';
 import { inheritStepNote } from '../export/drafts.ts';
 import type { Lab } from '../lab.ts';
 import { listMoments } from '../views/moments/list-moments.ts';
+import { listMomentTopics } from '../views/story/project-story.ts';
 import { toResultStep } from '../views/story/result-step.ts';
 import { AutoSends } from './auto-sends.ts';
 import { hasIsrsOf, isIdle, isOverfull, listWaiting } from './lab-condition.ts';
@@ -19,7 +20,7 @@ import { type Rerun, type RerunPlan, toChanges } from './rerun.ts';
 import { digestFindings, listFindings } from './result/findings.ts';
 import { Ledger } from './result/ledger.ts';
 import { readResult } from './result/read-result.ts';
-import { createOwnSlide } from './result/result-slide.ts';
+import { createSlide } from './result/result-slide.ts';
 import { isSameData } from './same-data.ts';
 import { StepChecker } from './step-checker.ts';
 import { adoptTopics } from './step-topics.ts';
@@ -169,7 +170,7 @@ export class Player implements Rerun {
     const findings = listFindings(result);
     const isAsExpected = comparison ? digestFindings(findings) === comparison.digest : hasRecordedSum;
     const remarks = isAsExpected ? (isOriginal ? (['repeated'] as const) : []) : (['deviated'] as const);
-    const own = createOwnSlide(
+    const own = createSlide(
       { result, findings },
       { changes: comparison?.changes, omissions: experiment.omissions, remarks },
     );
@@ -273,14 +274,18 @@ export class Player implements Rerun {
     return hasSettled && !isBehind;
   }
 
-  /** Pins the notes of a step that has ended to the same moment as before, or else to its last one. */
+  /** Pins the notes of a step that has ended to the same moment as before, or else to the latest that no export has without their topics. */
   #inheritNotes(number: number): void {
     const { history } = this.#lab;
-    for (const { text, moment: name } of this.plan.notes.filter((note) => note.number === number)) {
-      const moments = listMoments(history);
-      const own = moments.filter(({ startSeq }) => startSeq > (this.#seqs[number - 1] ?? 0));
-      const moment = own.find((each) => each.name === name) ?? moments.at(-1);
-      ignoreDiskError(() => inheritStepNote(this.#lab, { seq: moment?.startSeq ?? history.last, text }));
+    for (const { text, moment: name, topics } of this.plan.notes.filter((note) => note.number === number)) {
+      const moments = listMoments(history).filter((moment) => {
+        const own = listMomentTopics(moment);
+        return topics.length === 0 || (own.length > 0 && own.every((topic) => topics.includes(topic)));
+      });
+      const sinceSeq = this.#seqs[number - 1] ?? 0;
+      const moment = moments.find((each) => each.name === name && each.startSeq > sinceSeq) ?? moments.at(-1);
+      const seq = moment?.startSeq ?? (topics.length === 0 ? history.last : undefined);
+      if (seq !== undefined) ignoreDiskError(() => inheritStepNote(this.#lab, { seq, text }));
     }
   }
 }

@@ -49,6 +49,8 @@ export interface StepNote {
   readonly text: string;
   /** The moment that it was about, of which one step can have several. */
   readonly moment: MomentName | undefined;
+  /** That moment's, by which an export selects the note. */
+  readonly topics: readonly string[];
 }
 
 /** A recording that a temporary lab plays. */

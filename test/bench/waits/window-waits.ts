@@ -137,5 +137,8 @@ async function timeNewRuns(bench: Bench, ui: TimedWindow, isUsed: boolean): Prom
   await ui.timeClick('open Run again', ui.button('Run again'), ['[role=dialog], dialog', /What happened/]);
   await page.getByLabel('Stop first before step').click();
   await page.getByRole('option', { name: 'Play to the end' }).click();
-  await ui.timeClick('Run again, to its result', ui.button('Start'), ['button', /Show both results/]);
+  await ui.timeClick('Run again, to its result', ui.button('Start'), [
+    'button',
+    /Show (the result|both results)/,
+  ]);
 }

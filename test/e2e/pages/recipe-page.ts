@@ -32,7 +32,9 @@ export class RecipePage {
 
   /** Waits for the next step or the end, and returns true for a step. */
   async hasStep(): Promise<boolean> {
-    const end = this.bar.and(this.#page.locator('[data-status="reached"], [data-status="missed"]'));
+    const end = this.bar.and(
+      this.#page.locator('[data-status="reached"], [data-status="ended"], [data-status="missed"]'),
+    );
     const step = this.next.and(this.#page.locator(':not([aria-busy])'));
     await expect(step.or(end).first()).toBeVisible({ timeout: STEP_TIMEOUT_MS });
     return !(await end.isVisible());
@@ -53,11 +55,11 @@ export class RecipePage {
       await onStop?.();
       await this.#page.keyboard.press('PageDown');
     }
-    await this.expectStatus('reached');
+    await expect(this.bar).toHaveAttribute('data-status', /reached|ended/, { timeout: STEP_TIMEOUT_MS });
     await onStop?.();
   }
 
-  /** Presses Space after an experiment's last step, and waits for both results. */
+  /** Presses Space after an experiment's last step, and waits for its result. */
   async showResults(): Promise<void> {
     await expect(this.next).toContainText(/Show the result|결과 보기/);
     await expect(this.next).not.toHaveAttribute('aria-busy');
@@ -67,7 +69,7 @@ export class RecipePage {
     ).toBeVisible();
   }
 
-  async expectStatus(status: 'running' | 'reached' | 'missed'): Promise<void> {
+  async expectStatus(status: 'running' | 'reached' | 'ended' | 'missed'): Promise<void> {
     await expect(this.bar).toHaveAttribute('data-status', status, { timeout: STEP_TIMEOUT_MS });
   }
 }

@@ -1,5 +1,6 @@
 /** Findings and changes in words. All of it is plain text, and may contain the user's. */
 import { joinFirst } from '#core/base/join-first.ts';
+import { countShared } from '#core/base/preview-among.ts';
 import { formatRecordName } from '#core/format/record-content.ts';
 import type { ChangeList } from '#core/lab-api/experiment/experiment-contract.ts';
 import { countColumns, LABEL_COLUMNS } from '#core/lab-api/experiment/result-figure.ts';
@@ -78,7 +79,7 @@ export function describeDelivery(
 /** Returns the changes as a title names them, and a sentence with all their old and new values. */
 export function describeChanges({ settings, transactionVersion }: ChangeList, language: ScenarioLanguage) {
   const changes = settings.map(({ process, key, was, value }) => {
-    const [before, after] = shortenPair(was ?? format(language, 'change.wasUnset'), value ?? '');
+    const [before = '', after = ''] = shortenPair(was ?? format(language, 'change.wasUnset'), value ?? '');
     const setting = value === null ? format(language, 'change.unset', { key }) : `${key}=${after}`;
     return {
       name: format(language, 'change.setting', { process, setting }),
@@ -108,11 +109,10 @@ export function shorten(text: string, columns = COLUMNS.value): string {
 }
 
 /** Shortens two values so that they do not read alike: long ones lose most of the start that they share. */
-function shortenPair(a: string, b: string): readonly [string, string] {
-  const [first, second] = [[...a], [...b]];
-  const differing = first.findIndex((character, index) => character !== second[index]);
+function shortenPair(a: string, b: string): readonly string[] {
   const isLong = Math.max(countColumns(a), countColumns(b)) > COLUMNS.value;
-  const start = isLong ? Math.max(0, (differing < 0 ? first.length : differing) - 8) : 0;
-  const cut = (characters: string[]) => shorten((start > 0 ? '…' : '') + characters.slice(start).join(''));
-  return [cut(first), cut(second)];
+  const start = isLong ? countShared(a, b) - 8 : 0;
+  return [a, b].map((text) =>
+    shorten(start > 0 ? `…${text.slice(start).replace(/^[\udc00-\udfff]/, '')}` : text),
+  );
 }

@@ -16,12 +16,11 @@ const FAULTS = [
   'receivedTwice',
   'storedTwice',
   'abortedReceived',
-  'notReceived',
   'outOfOrder',
   'keySplit',
 ] as const;
 /** The findings about records that have not reached a consumer, although nothing is broken. */
-const DELAYS = ['waiting', 'notStored'] as const;
+const DELAYS = ['waiting', 'notReceived', 'notStored'] as const;
 /**
  * All that is compared, the most telling first. Offsets, epochs, batches, times and the partitions of records without a key are not
  * among them.
@@ -29,7 +28,7 @@ const DELAYS = ['waiting', 'notStored'] as const;
 const KINDS = [
   ...FAULTS,
   ...DELAYS,
-  ...(['fenced', 'committed', 'stored', 'received', 'aborted', 'open', 'placed', 'error'] as const),
+  ...(['fenced', 'received', 'committed', 'stored', 'aborted', 'open', 'placed', 'error'] as const),
 ];
 /** What a finding states. */
 export type FindingKind = (typeof KINDS)[number];
@@ -202,5 +201,7 @@ export function listDifferences(
       return finding ? [{ id, finding, isGone: !added, hasOthers: after !== undefined }] : [];
     },
   );
-  return differences.sort((a, b) => compareKinds(a.finding, b.finding));
+  // That a record is no longer lost must not read as a fix if it is now not stored.
+  const isWorse = ({ finding, isGone }: Difference) => Number(isNotable(finding) && !isGone);
+  return differences.sort((a, b) => isWorse(b) - isWorse(a) || compareKinds(a.finding, b.finding));
 }

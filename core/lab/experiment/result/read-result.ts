@@ -85,7 +85,11 @@ export async function readResult(
       records: [...(byTopic.get(topic)?.values() ?? [])],
       logs: groupBy(stored, ({ partition }) => partition),
       groups: [...topic.groups].map(([groupId, { members, received }]) => ({
-        id: [...members].map(({ label }) => toLetter(label)).sort()[0] ?? '',
+        id: identifyGroup(
+          groupId,
+          [...members].map(({ label }) => toLetter(label)),
+          base,
+        ),
         groupId,
         isolations: [...new Set([...members].flatMap(({ settings }) => settings.consumer?.isolation ?? []))],
         isProcessor: [...members].every(({ settings }) => settings.consumer?.role === 'processor'),
@@ -111,6 +115,14 @@ function findFirstInstances(steps: readonly ExperimentStep[]): ReadonlyMap<strin
     for (const key of shared ? [process, shared] : [process]) firsts.set(key, first ?? process);
   }
   return firsts;
+}
+
+/** Returns a group's ID or, if the base has no such group, that of the one whose members it has all taken over. */
+function identifyGroup(groupId: string, letters: readonly string[], { steps }: Experiment): string {
+  const groups = groupBy(listClients(steps), ({ settings }) => settings.consumer?.groupId);
+  const isSame = (id: string | undefined) =>
+    groups.get(id)?.every(({ process }) => letters.includes(process));
+  return groups.has(groupId) ? groupId : ([...groups.keys()].find((id) => id && isSame(id)) ?? groupId);
 }
 
 /** Returns the record of each send, and the distinct records of each topic by ID. */

@@ -2,7 +2,7 @@
 import { describeStep } from '#core/lab-api/experiment/describe-steps.ts';
 import type { ExperimentStep, Omission } from '#core/lab-api/experiment/experiment.ts';
 import type { ChangeList } from '#core/lab-api/experiment/experiment-contract.ts';
-import type { ResultFigure, ResultPanel } from '#core/lab-api/experiment/result-figure.ts';
+import type { ResultFigure } from '#core/lab-api/experiment/result-figure.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import type { Bilingual } from '#core/lab-api/views/story-views.ts';
 import { describeChanges, describeDelivery, describeFinding, shorten } from './describe-findings.ts';
@@ -36,112 +36,91 @@ interface Circumstances {
   readonly remarks: readonly ResultTextKey[];
 }
 
+/** How a changed run differs from its control. */
+interface Comparison {
+  readonly control: JudgedResult;
+  readonly differences: readonly Difference[];
+  /** The steps that only the control could perform. */
+  readonly skipped: readonly ExperimentStep[];
+}
+
 const inBoth = <T>(write: (language: ScenarioLanguage) => T): Bilingual<T> => ({
   en: write('en'),
   ko: write('ko'),
 });
 
-/** Returns the slide of one run. */
-export function createOwnSlide(
+/** Returns the slide of a run, alone or below its control. */
+export function createSlide(
   run: JudgedResult,
   { changes, omissions, remarks }: Circumstances,
+  { control, differences = [], skipped = [] }: Partial<Comparison> = {},
 ): ResultSlide {
   const all = [...run.findings.values()];
-  const [focus, ...others] = omitImplied(all.filter(isNotable).map((finding) => ({ finding })));
-  const told = [
-    ...others,
-    ...all.flatMap((finding) => (/^(fenced|open)$/.test(finding.kind) ? { finding } : [])),
-  ];
-  const topic = focus?.finding.topic ?? findMainTopic(run.result);
+  const leading = all.find(isLeading);
+  const others = all.filter(
+    (each) => each !== leading && (isNotable(each) || /^(fenced|open)$/.test(each.kind)),
+  );
+  const told = omitImplied(
+    control ? differences : [leading ?? [], others].flat().map((finding) => ({ finding })),
+  );
+  const first = control || leading ? told.shift() : undefined;
   const also = told.slice(0, ALSO_MAX);
-  const [drawing] = drawResults([topic], focus?.finding);
-  const title = inBoth((language) => format(language, 'title.own'));
-  return {
-    text: inBoth((language) => {
-      const change = changes && describeChanges(changes, language).name;
-      const clause = summarize(run, topic, focus?.finding, language, !change).text;
-      const body = [
-        ...also.map((each) =>
-          format(language, 'also', { clause: describeFinding(each, run.result, language) }),
-        ),
-        ...remarks.map((key) =>
-          format(language, key, {
-            isSimulated: changes !== undefined,
-            hasAutoSends: omissions.includes('autoSend'),
-          }),
-        ),
-      ];
-      return {
-        headline: format(language, change ? 'with' : 'sentence', { change: change ?? '', clause }),
-        body: body.join(' '),
-      };
-    }),
-    panels: drawing ? [{ ...drawing, title, verdict: judgePanel(run, topic, focus?.finding) }] : [],
-    footnote: omissions.length > 0 ? inBoth((language) => describeOmissions(omissions, language)) : undefined,
-    topic: topic?.name,
-    quotedTopics: [topic, ...also.map(({ finding }) => finding.topic)].flatMap((each) => each?.name ?? []),
-  };
-}
-
-/**
- * Returns the slide of a control and a changed run.
- * @param skipped The steps that only the control could perform.
- */
-export function createPairSlide(
-  runs: readonly [JudgedResult, JudgedResult],
-  differences: readonly Difference[],
-  skipped: readonly ExperimentStep[],
-  { changes, omissions, remarks }: Circumstances & { readonly changes: ChangeList },
-): ResultSlide {
-  const [control, changed] = runs;
-  const [first, ...others] = omitImplied(differences);
-  const also = others.slice(0, ALSO_MAX);
-  const focus = first?.finding ?? [...changed.findings.values()].find(isNotable);
+  const focus = first?.finding ?? leading;
+  const runs = control ? [control, run] : [run];
   const topic =
-    focus?.topic ?? findMainTopic(changed.result, focus?.process) ?? findMainTopic(control.result);
+    focus?.topic ?? runs.map(({ result }) => findMainTopic(result, focus?.process)).findLast(Boolean);
   const topics = runs.map(({ result }) => result.topics.find(({ id }) => id === topic?.id));
-  const titles = [
-    inBoth((language) => format(language, 'title.control', { isRepeated: !remarks.includes('notRepeated') })),
-    inBoth((language) =>
-      format(language, 'title.changed', { change: describeChanges(changes, language).name }),
-    ),
-  ] as const;
-  const narrate = (language: ScenarioLanguage) => {
-    const { name, sentence } = describeChanges(changes, language);
-    const tell = (each: Difference) => describeFinding(each, changed.result, language);
-    const summary = { clause: summarize(changed, topics[1], focus, language, true).text };
+  const texts = inBoth((language) => {
+    const { name: change = '', sentence = '' } = changes ? describeChanges(changes, language) : {};
+    const params = {
+      ...{ change, isSimulated: change !== '', isRepeated: !remarks.includes('notRepeated') },
+      hasAutoSends: omissions.includes('autoSend'),
+    };
+    const write = (key: ResultTextKey, own = {}) => format(language, key, { ...params, ...own });
+    const tell = (each: (typeof told)[number]) => describeFinding(each, run.result, language);
+    const summary = summarize(run, topics.at(-1), focus, language, !change || control !== undefined).text;
     const step = skipped[0] && shorten(describeStep(skipped[0], language, true), 40);
+    const missing = omissions.map((omission) => write(`omission.${omission}`)).join(', ');
     const body = [
-      first ? [] : format(language, 'sentence', summary),
-      also.map((each) => format(language, 'also', { clause: tell(each) })),
-      step ? format(language, 'skipped', { step, count: skipped.length - 1 }) : [],
-      remarks.map((key) => format(language, key)),
+      control && !first ? write('sentence', { clause: summary }) : [],
+      also.map((each) => write('also', { clause: tell(each) })),
+      step ? write('skipped', { step, count: skipped.length - 1 }) : [],
+      remarks.map((key) => write(key)),
     ];
     return {
-      headline: format(language, 'with', {
-        change: name,
-        clause: first ? tell(first) : format(language, 'same'),
+      headline: write(change ? 'with' : 'sentence', {
+        clause: first ? tell(first) : control ? write('same') : summary,
       }),
       body: body.flat().join(' '),
-      footnote: [sentence, format(language, 'simulated'), describeOmissions(omissions, language)]
-        .join(' ')
-        .trim(),
+      titles: control ? [write('title.control'), write('title.changed')] : [write('title.own')],
+      footnote: [
+        control ? [sentence, write('simulated')] : [],
+        missing ? write('omissions', { missing }) : [],
+      ]
+        .flat()
+        .join(' '),
     };
-  };
-  const texts = inBoth(narrate);
+  });
   return {
     text: inBoth((language) => ({ headline: texts[language].headline, body: texts[language].body })),
-    panels: drawResults(topics, focus).map((drawing, index) => ({
-      ...drawing,
-      title: titles[index === 0 ? 0 : 1],
-      verdict: judgePanel(index === 0 ? control : changed, topics[index], focus),
-    })),
-    footnote: inBoth((language) => texts[language].footnote),
+    panels: drawResults(topics, focus).map((drawing, index) => {
+      const { en, ko } = inBoth((language) =>
+        summarize(runs[index] ?? run, topics[index], focus, language, true),
+      );
+      const title = inBoth((language) => texts[language].titles[index] ?? '');
+      return { ...drawing, title, verdict: { tone: en.tone, text: { en: en.text, ko: ko.text } } };
+    }),
+    footnote: texts.en.footnote ? inBoth((language) => texts[language].footnote) : undefined,
     topic: topic?.name,
     quotedTopics: [topic, ...also.map(({ finding }) => finding.topic), ...(skipped[0]?.topics ?? [])].flatMap(
       (each) => each?.name ?? [],
     ),
   };
+}
+
+/** A record that is not stored, such as a zombie's, tells less than what the consumers receive. It only rules out a tick. */
+function isLeading(finding: Finding): boolean {
+  return isNotable(finding) && finding.kind !== 'notStored';
 }
 
 /** Leaves out what follows from a more telling finding: that a lost record is not stored, for example. */
@@ -181,7 +160,8 @@ function summarize(
   const notable = [...findings.values()].filter(isNotable);
   const own = notable.filter((each) => each.topic === topic);
   const finding =
-    own.find(({ kind, group }) => kind === focus?.kind && group?.id === focus.group?.id) ?? own[0];
+    own.find(({ kind, group }) => kind === focus?.kind && group?.id === focus.group?.id) ??
+    own.find(isLeading);
   if (finding)
     return {
       text: describeFinding({ finding }, result, language),
@@ -193,18 +173,4 @@ function summarize(
   // A tick is taken to cover the whole run, and a record of an open transaction can still be aborted.
   const isSettled = notable.length === 0 && !group?.received.some(({ status }) => status === 'open');
   return { text, tone: count > 0 && isSettled ? 'holds' : 'plain' };
-}
-
-function judgePanel(
-  run: JudgedResult,
-  topic: ResultTopic | undefined,
-  focus?: Finding,
-): ResultPanel['verdict'] {
-  const { en, ko } = inBoth((language) => summarize(run, topic, focus, language, true));
-  return { tone: en.tone, text: { en: en.text, ko: ko.text } };
-}
-
-function describeOmissions(omissions: readonly Omission[], language: ScenarioLanguage): string {
-  const names = omissions.map((omission) => format(language, `omission.${omission}`));
-  return names.length > 0 ? format(language, 'omissions', { omissions: names.join(', ') }) : '';
 }

@@ -13,7 +13,7 @@ const en = {
   receivedTwice: `${RECEIVES} {records} ${TIMES}`,
   storedTwice: `${IS} stored ${TIMES}`,
   abortedReceived: `${RECEIVES} {isNamed, select, true {the aborted {records}} other {{count, plural, one {# aborted record} other {# aborted records}}}}`,
-  notReceived: '{group} {isGone, select, true {no longer misses} other {does not receive}} {records}',
+  notReceived: '{group} {isGone, select, true {has received} other {has not received}} {records}',
   outOfOrder: `{isAllGone, select, true {the records are in order} other {${IS} out of order}}`,
   keySplit:
     '{isNamed, select, true {{records} {count, plural, one {is} other {are}}} other {{count, plural, one {# key is} other {# keys are}}}}' +
@@ -65,7 +65,7 @@ const en = {
   'title.changed': 'With {change}',
   'title.own': 'This run',
   simulated: 'The same broker and client code, with simulated time.',
-  omissions: 'Not repeated: {omissions}.',
+  omissions: 'Not repeated: {missing}.',
   'omission.external': 'external programs',
   'omission.autoSend': 'the exact moments of auto-sends',
   'omission.earlierData': 'earlier data in the topics',
@@ -90,7 +90,7 @@ const ko: Record<ResultTextKey, string> = {
   receivedTwice: `{group:이/가} {records:을/를} ${REPEATEDLY} ${GETS}`,
   storedTwice: `{records:이/가} ${REPEATEDLY} 저장${DONE}`,
   abortedReceived: `{group:이/가} 중단된 {records:을/를} ${GETS}`,
-  notReceived: '{group:이/가} {records:을/를} {isGone, select, true {놓치지 않습니다} other {받지 못합니다}}',
+  notReceived: '{group:이/가} {records:을/를} {isGone, select, true {받았습니다} other {받지 않았습니다}}',
   outOfOrder:
     '{isAllGone, select, true {레코드가 순서대로 저장됩니다} other {{records}의 순서가 {isGone, select, true {바뀌지 않습니다} other {바뀝니다}}}}',
   keySplit: `{isNamed, select, true {{records}} other {{count, number}개의}} 키가 여러 파티션에 저장${DONE}`,
@@ -140,7 +140,7 @@ const ko: Record<ResultTextKey, string> = {
   'title.changed': '{change} 적용',
   'title.own': '이번 실행',
   simulated: '같은 브로커와 클라이언트 코드를 시뮬레이션 시간으로 실행했습니다.',
-  omissions: '반복하지 않은 것: {omissions}.',
+  omissions: '반복하지 않은 것: {missing}.',
   'omission.external': '외부 프로그램',
   'omission.autoSend': '자동 전송의 정확한 시점',
   'omission.earlierData': '토픽에 있던 이전 데이터',

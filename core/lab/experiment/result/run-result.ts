@@ -31,7 +31,7 @@ export interface ResultCopy {
 
 /** A consumer group that read a topic. */
 export interface ResultGroup {
-  /** The letter of its first member, because its ID can be changed. */
+  /** Its group ID or, if a change has only renamed it, the one that it had. */
   readonly id: string;
   readonly groupId: string;
   /** Those of its members. */

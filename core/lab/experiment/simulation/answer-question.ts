@@ -6,7 +6,7 @@ import type { ChangeList, PlayedStep } from '#core/lab-api/experiment/experiment
 import { addOutcomes, isSameOutcome, NO_OUTCOME, toRecorded } from '#core/lab-api/experiment/outcome.ts';
 import { type Answer, type Question, type Replayed, type Simulator, toChanges } from '../rerun.ts';
 import { digestFindings, listDifferences, listUnequalAutoSends } from '../result/findings.ts';
-import { createOwnSlide, createPairSlide } from '../result/result-slide.ts';
+import { createSlide } from '../result/result-slide.ts';
 import type { ResultTextKey } from '../result/result-text.ts';
 import { changeExperiment, type Script } from '../script.ts';
 import {
@@ -61,7 +61,7 @@ async function repeat(host: SimulationHost, base: Replayed): Promise<Answer> {
   const steps = control.steps.map((step) => ({ ...step, outcome: toRecorded(step.outcome, experiment) }));
   return {
     verdict: control.isRepeated ? 'same' : 'differs',
-    slide: createOwnSlide(control, { changes: undefined, omissions: experiment.omissions, remarks }),
+    slide: createSlide(control, { changes: undefined, omissions: experiment.omissions, remarks }),
     played: compareSteps(base, experiment.steps, steps, !control.isRepeated),
     base,
   };
@@ -95,11 +95,8 @@ async function compare(host: SimulationHost, base: Replayed, changes: ChangeList
   const skipped = played.flatMap(({ step, reason }, index) =>
     reason && !control.steps[index]?.reason ? step : [],
   );
-  const slide = createPairSlide([control, changed], differences, skipped, {
-    changes,
-    omissions: experiment.omissions,
-    remarks,
-  });
+  const { omissions } = experiment;
+  const slide = createSlide(changed, { changes, omissions, remarks }, { control, differences, skipped });
   // A setting's value can name a topic's client.
   const changedTopics = experiment.steps
     .filter(({ started }) => changes.settings.some(({ process }) => started.includes(process)))

@@ -217,7 +217,7 @@ function listBrokerTopics({ history, name, entry }: Moment): readonly string[] {
 }
 
 /** Returns the topics that a moment concerns, beginning with that of its partition or its client. */
-function listMomentTopics(moment: Moment): readonly string[] {
+export function listMomentTopics(moment: Moment): readonly string[] {
   const { history, partition, processId, seq, values } = moment;
   if (partition && 'partition' in values && !concernsSeveralPartitions(moment)) return [partition.topic];
   const written = listWritten(moment).map(({ topic }) => topic);

@@ -26,7 +26,7 @@ export const diagramsEn = {
   'figure.result.waiting': 'waits',
   'figure.result.lost': 'lost',
   'figure.result.notStored': 'no ACK',
-  'figure.result.notReceived': 'missed',
+  'figure.result.notReceived': 'unread',
   'figure.lanes': 'Partitions',
   'figure.noPartitions': 'No topic exists yet.',
   'figure.currentEpoch': 'current epoch',

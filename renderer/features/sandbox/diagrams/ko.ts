@@ -27,7 +27,7 @@ export const diagramsKo: Record<keyof typeof diagramsEn, string> = {
   'figure.result.waiting': '대기',
   'figure.result.lost': '유실',
   'figure.result.notStored': 'ACK 없음',
-  'figure.result.notReceived': '못 받음',
+  'figure.result.notReceived': '안 읽음',
   'figure.lanes': '파티션',
   'figure.noPartitions': '아직 토픽이 없습니다.',
   'figure.currentEpoch': '현재 에포크',

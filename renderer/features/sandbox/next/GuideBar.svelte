@@ -8,7 +8,7 @@
   import type { RecipeProgress } from '../recipes/recipe-progress.ts';
 
   interface Props {
-    readonly status: RecipeProgress['status'] | undefined;
+    readonly status: RecipeProgress['status'] | 'ended' | undefined;
     readonly isOnSlide: boolean;
     /** The accessible name of the text. */
     readonly label: string;

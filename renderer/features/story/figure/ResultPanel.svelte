@@ -63,7 +63,9 @@
           <Omitted count={earlierCount} side="earlier" />
           <ol aria-label={shownName}>
             {#each cells as { label, status, mark }}
-              <li class={[status, mark && (mark === 'waiting' ? mark : 'fault')]}>
+              <li
+                class={[status, mark && (mark === 'waiting' || mark === 'notReceived' ? 'waiting' : 'fault')]}
+              >
                 {#if status === 'marker-commit' || status === 'marker-abort'}
                   {status === 'marker-commit' ? 'COMMIT' : 'ABORT'}
                 {:else}

@@ -70,9 +70,7 @@ describe('the first difference', () => {
     const saved = join(driver.folder, 'unfenced.fence');
     const { status, out } = await runCli('rerun', file, '--set', 'B:transactional.id=other', '--out', saved);
     expect(status, out).toBe(1);
-    expect(out).toMatch(
-      / 4 {2}Start B as a second instance of A\n +\[differs] In the recording, A was fenced/,
-    );
+    expect(out).toMatch(/ 4 {2}Start B as a second instance of A\n +\[differs] Originally, A was fenced/);
     expect(out).toMatch(/With transactional.id=other for B, .*A is not fenced.*was shop/s);
     const again = await runCli('rerun', saved);
     expect(again.status, again.out).toBe(0);

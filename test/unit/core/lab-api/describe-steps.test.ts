@@ -121,7 +121,7 @@ it('contrasts only what is compared and differs, and gives the reason for a skip
     toRows({}, { process: 'B', labels: ['p-1'] }),
   );
   expect(describePlayed(played, 'en')).toBe(
-    "In the recording, A's o-1 was stored twice (a duplicate). This time, A's o-1 was stored once.",
+    "Originally, A's o-1 was stored twice (a duplicate). This time, A's o-1 was stored once.",
   );
   expect(describePlayed({ ...played, status: 'same' }, 'en')).toBe('');
   expect(describePlayed({ ...played, status: 'skipped', reason: verbatim('A is gone.') }, 'en')).toBe(

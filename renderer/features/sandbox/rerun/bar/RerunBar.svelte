@@ -17,7 +17,8 @@
   const text = useText();
   const { t } = text;
   const { next, end } = $derived(view);
-  const endStatus = $derived(end?.isAsExpected ? 'reached' : 'missed');
+  // A tick would be taken to approve of what the headline says.
+  const endStatus = $derived(end?.isAsExpected ? 'ended' : 'missed');
 
   /** The latest difference since the previous press. A new timeout precedes the step of its number. */
   const note = $derived.by(() => {

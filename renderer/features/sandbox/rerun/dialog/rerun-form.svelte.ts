@@ -20,6 +20,8 @@ const SETUP_CALLS: readonly StepCall[] = [
   'consumers.start',
   'sandbox.load',
 ];
+/** The commands that can send a producer's records, or hand them to another. */
+const SENDING_CALL = /^producers\.(send|sendTombstone|killInTransaction|startAuto|startSecondInstance)$/;
 
 /** The user's choices in the Run again dialog. Steps are numbered from 1. */
 export class RerunForm {
@@ -40,7 +42,7 @@ export class RerunForm {
     this.#firstStop = $state(steps.findIndex((step) => !isSetup(step)) + 1 || 1);
   }
 
-  /** Maps each step that is left out to the unticked step that causes this: itself, or the one that starts its client. */
+  /** Maps each step that is left out to the unticked step that causes this: itself, the one that starts its client, or the last send of its records. */
   readonly leftOut: ReadonlyMap<number, number> = $derived.by(() => {
     const causes = new Map<number, number>();
     const causesByClient = new Map<string, number | undefined>();
@@ -51,6 +53,17 @@ export class RerunForm {
       const cause = (inherited.includes(undefined) ? undefined : inherited[0]) ?? own;
       if (cause !== undefined) causes.set(number, cause);
       for (const process of step.started) causesByClient.set(process, cause);
+    }
+    // The new run and its exports would still have the records, on the producer's card.
+    for (const [index, { call, input }] of this.experiment.steps.entries()) {
+      if (call !== 'producers.setRecords' || !input.records || causes.has(index + 1)) continue;
+      const sends = this.experiment.steps.flatMap((step, later) =>
+        later > index && SENDING_CALL.test(step.call) && listActors(step).includes(input.process)
+          ? later + 1
+          : [],
+      );
+      const cause = causes.get(sends.at(-1) ?? 0);
+      if (cause !== undefined && sends.every((number) => causes.has(number))) causes.set(index + 1, cause);
     }
     return causes;
   });

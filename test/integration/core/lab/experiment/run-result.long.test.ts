@@ -121,7 +121,7 @@ describe('the result', () => {
       [
         "With transactional.id=order-svc-b for B, ORD-3 and ORD-4 are waiting behind the last stable offset.",
         [
-          "plain: ORD-5 and ORD-6 are not stored",
+          "plain: A read_committed consumer would receive each of 4 records once",
           "plain: ORD-3 and ORD-4 are waiting behind the last stable offset",
         ],
         [

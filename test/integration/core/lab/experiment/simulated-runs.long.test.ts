@@ -5,9 +5,11 @@ import { readRunText } from '#core/lab/export/drafts.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { ask, formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { READER } from '../../../../support/lab/result-scripts.ts';
 import { setList } from '../../../../support/lab/set-list.ts';
 import { A, B, giveOrders, ORDERS, readSteps, startShop } from '../../../../support/lab/shop-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
+import { readEntries } from '../../../../support/snapshot/edit-archive.ts';
 
 const OTHER_ID = [{ ...B, key: 'transactional.id', value: 'other' }];
 
@@ -120,7 +122,9 @@ test('does not call a record lost that queues behind a held request', async () =
   await lab.press('producers.send', A);
   await lab.press('faults.startStepping', A);
   for (const _ of [1, 2, 3]) await lab.press('producers.send', A);
-  expect((await ask(lab.sim)).text).toMatch(/^ORD-1002, ORD-1003 and ORD-1004 are not stored/);
+  expect((await ask(lab.sim)).text).toMatch(
+    /^A read_committed .* Also, ORD-1002, ORD-1003 and ORD-1004 are not stored/,
+  );
 });
 
 test('knows the records of a producer that shared its transactional ID only without the change', async () => {
@@ -136,4 +140,55 @@ test('knows the records of a producer that shared its transactional ID only with
   await lab.press('producers.commit', A);
   const { verdict, text } = await (await startRerun(lab.sim, { settings: OTHER_ID })).play();
   expect([verdict, text]).toEqual(['differs', expect.stringContaining('ORD-1001 is stored twice')]);
+});
+
+test.each([
+  ['an unticked send', { unticked: [4] }, 0],
+  ['a change', { settings: [{ ...B, key: 'transactional.id', value: null }] }, 1],
+])('does not give another topic the note of a commit that %s makes impossible', async (_, options, count) => {
+  const lab = await startShop();
+  await lab.press('producers.start', { ...DEFAULT_SETTINGS, topic: 'salaries', transactionalId: 'hr' });
+  for (const client of [B, A]) await lab.press('producers.send', client);
+  await lab.press('producers.commit', B);
+  const { sim, play } = await startRerun(lab.sim, {
+    ...options,
+    notes: [{ seq: lab.sim.lab.history.last, text: 'SALARY' }],
+  });
+  await play();
+  const story = { ...readRunText(sim.lab, 'sandbox', sim.lab.demo), subject: 'sandbox' } as const;
+  expect(story.notes).toHaveLength(count);
+  const entries = await readEntries(await new ReplayLab(sim).export({ story, topics: ['shop.orders'] }));
+  expect([...entries.values()].join()).not.toContain('SALARY');
+});
+
+test.each([
+  [['billing'], 'audit', /the result is the same/],
+  [['billing', 'billing'], 'audit', /for B, audit receives ORD-1001/],
+  [['billing', 'shipping'], 'shipping', /for B, billing no longer receives ORD-1001/],
+])('names the right group if B of %j moves to %s', async (groupIds, value, headline) => {
+  const lab = await startShop();
+  for (const groupId of groupIds) await lab.press('consumers.start', { ...READER, groupId });
+  await lab.think(10_000);
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  expect((await ask(lab.sim, { settings: [{ ...B, key: 'group.id', value }] })).text).toMatch(headline);
+});
+
+test('does not accuse a group whose only member was killed', async () => {
+  const lab = await startShop();
+  await lab.press('consumers.start', READER);
+  await lab.think(5_000);
+  await lab.press('producers.kill', B);
+  for (const name of ['send', 'commit'] as const) await lab.press(`producers.${name}`, A);
+  expect(await ask(lab.sim)).toMatchObject({
+    slide: { panels: [{ verdict: { tone: 'plain', text: { en: 'billing has not received ORD-1001' } } }] },
+  });
+});
+
+test('does not call it a fix if a lost record is now not stored', async () => {
+  const config = { ...DEFAULT_SETTINGS.config, acks: '0', retries: '0' };
+  const lab = await startShop({ transactionalId: null, config });
+  await lab.press('faults.add', { match: { api: 'Produce' }, action: { kind: 'loseRequest' } });
+  await lab.press('producers.send', A);
+  const { text } = await ask(lab.sim, { settings: [{ ...A, key: 'acks', value: 'all' }] });
+  expect(text).toMatch(/^With acks=all for A, ORD-1001 is not stored. Also, ORD-1001 is not lost./);
 });
