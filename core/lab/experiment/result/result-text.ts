@@ -130,7 +130,7 @@ const ko: Record<ResultTextKey, string> = {
   kindsOnly: '자동 전송한 레코드가 실행마다 달라 결과의 종류만 비교합니다.',
   dependsOnTiming: '타이밍에 따라 달라지는 결과입니다. 난수를 바꾸면 답이 달라집니다.',
   notRepeated: '시뮬레이션이 기록된 실행을 그대로 재현하지 못합니다.',
-  bothReplayed: '두 결과 모두 시뮬레이션에서 얻었습니다.',
+  bothReplayed: '두 결과 모두 시뮬레이션의 결과입니다.',
   repeated:
     '{hasAutoSends, select, true {자동 전송을 제외하면 } other {}}오류와 레코드 수가 원래 실행과 같습니다.',
   deviated:

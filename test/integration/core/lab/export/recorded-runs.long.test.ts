@@ -94,7 +94,6 @@ test('names and outlines two recipes on topics of one name, and saves the text o
   expect(story.recipes?.[0]).toMatchObject({ title: 'Part 1', description: 'A is replaced.' });
   expect([...new Set(story.steps.map((step) => findStepRecipe(step, story.recipes)?.id))]).toEqual([
     'zombie',
-    undefined,
     'duplicate',
   ]);
   expect(await driver.calls['snapshots.listTopics'](opened)).toMatchObject([
