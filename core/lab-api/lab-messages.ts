@@ -14,7 +14,7 @@ export const labMessage = defineMessages({
   'lab.partitionsOffline': 'Partitions without a reachable leader ({count}): {partitions}',
   'lab.topicRecreated': 'Topic {topic} was deleted and created again during the export.',
   'lab.stateLogLimit':
-    'The records of {transactionalId} were not found in the part of __transaction_state that could be downloaded.',
+    'The topics of {transactionalId} are unknown, because its partition of __transaction_state is unreadable or exceeds 256 MiB.',
   'lab.readDenied': 'This user is not authorised to read topic {topic}.',
   'lab.readFailed': 'Cannot read {partition}: {reason}',
   'lab.readStopped':

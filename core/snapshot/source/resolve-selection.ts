@@ -48,8 +48,8 @@ export interface KnownTopics {
   readonly run?: RunSelection | undefined;
   /** The selection with which the source was exported, if it is a log snapshot. */
   readonly exportedSelection?: SnapshotSelection | undefined;
-  /** Returns the retained `__transaction_state` records of a transactional ID. */
-  readonly readTransactions: (transactionalId: string) => Promise<readonly TransactionRecordView[]>;
+  /** Yields all retained `__transaction_state` records of a transactional ID. */
+  readonly readTransactions: (transactionalId: string) => AsyncIterable<TransactionRecordView>;
 }
 
 /** Returns true if the selection includes this part of a snapshot archive. */
@@ -125,10 +125,9 @@ async function findSelected(
     checks.push({ check: named ? 'deletedTopicsOmitted' : 'unknownTopic', outcome: 'bad', params });
   }
   for (const transactionalId of selection.transactionalIds) {
-    const records = await readTransactions(transactionalId);
-    if (records.length === 0)
-      checks.push({ check: 'unknownTransactionalId', outcome: 'bad', params: { transactionalId } });
-    for (const { value, timestampMs } of records)
+    let isKnown = false;
+    for await (const { value, timestampMs } of readTransactions(transactionalId)) {
+      isKnown = true;
       for (const partition of value?.partitions ?? []) {
         const name = parsePartitionName(partition)?.topic ?? partition;
         // A transaction can end after its topic has been replaced.
@@ -136,6 +135,9 @@ async function findSelected(
         const found = all.find(name, { atMs }) ?? { name, key: name, firstSeq: 0 };
         if (!isCoordinatorTopic(name) && isDefault(found)) selected.set(found.key, found);
       }
+    }
+    if (!isKnown)
+      checks.push({ check: 'unknownTransactionalId', outcome: 'bad', params: { transactionalId } });
   }
   return [...selected.values()];
 }
@@ -156,18 +158,16 @@ export function createTopicFilter(topics: readonly string[] | null): (topic: str
 }
 
 /**
- * Returns the records of a transactional ID in the files of `__transaction_state`.
+ * Yields the records of a transactional ID in the files of `__transaction_state`.
  * @throws {NotALogError} If one of those files is unreadable.
  */
-export async function readStoredTransactions(
+export async function* readStoredTransactions(
   disk: Disk,
   partitions: readonly PartitionFiles[],
   transactionalId: string,
   task: YieldingTask,
-): Promise<readonly TransactionRecordView[]> {
+): AsyncGenerator<TransactionRecordView, void> {
   for (const files of partitions.filter(isTransactionStateLog)) assertPartitionReadable(disk, files);
-  const records: TransactionRecordView[] = [];
   for await (const record of readTransactionLog(disk, partitions, task))
-    if (record.transactionalId === transactionalId) records.push(record);
-  return records;
+    if (record.transactionalId === transactionalId) yield record;
 }

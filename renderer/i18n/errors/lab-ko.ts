@@ -14,7 +14,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.partitionsOffline': '리더에 연결할 수 없는 파티션 {count}개: {partitions}',
   'lab.topicRecreated': '내보내는 도중에 {topic} 토픽이 삭제되고 다시 생성되었습니다.',
   'lab.stateLogLimit':
-    '__transaction_state에서 다운로드할 수 있는 범위에 {transactionalId}의 레코드가 없습니다.',
+    '__transaction_state의 해당 파티션을 읽을 수 없거나 크기가 256 MiB를 넘어 {transactionalId}의 토픽을 알 수 없습니다.',
   'lab.readDenied': '이 사용자에게는 {topic} 토픽을 읽을 권한이 없습니다.',
   'lab.readFailed': '{partition} 파티션을 읽을 수 없습니다: {reason}',
   'lab.readStopped':
