@@ -83,7 +83,7 @@ export const snapshotContract = {
   'snapshots.deleteSavedRun': command(object({ path })).returns<null>(),
   /** Returns every topic of which an export can hold data, including the deleted ones, in order of their names. */
   'snapshots.listTopics': query(object(presentSourceRef)).returns<readonly ExportTopicView[]>(),
-  /** Returns the topics of a source that the user has unticked in the Export dialog since the launch. */
+  /** Returns the topics of a source that the user has unticked in the Export dialog. */
   'snapshots.listUnticked': query(object(presentSourceRef)).returns<readonly string[]>(),
   /** Adds topics to that list, or removes them from it. */
   'snapshots.setTicked': command(

@@ -67,8 +67,8 @@ function toHeaders(json: string): unknown {
   });
 }
 
-/** Matches the apostrophe that a CSV export puts before text that a spreadsheet would run as a formula. */
-const FORMULA_GUARD = /^'(?=[-=+@\t\r＝＋－＠])/;
+/** Matches the apostrophe that a CSV export puts before text that a spreadsheet would run as a formula, or that only looks guarded. */
+export const FORMULA_GUARD = /^'(?='*[-=+@\t\r＝＋－＠])/;
 
 /** Returns the cells of a row as JSON fields. An empty cell is absent, except for the value, which is then empty. */
 export function toFields(columns: readonly string[], cells: readonly string[]): Fields {

@@ -36,10 +36,8 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
         new Task({ clock: lab.platform.clock, signal: control?.signal }),
       ),
     'snapshots.listUnticked': ({ source }) => [...lab.untickedTopics.get(source)],
-    'snapshots.setTicked': ({ source, topics, isTicked }) => {
-      const unticked = lab.untickedTopics.get(source);
-      for (const topic of topics) unticked[isTicked ? 'delete' : 'add'](topic);
-    },
+    'snapshots.setTicked': ({ source, topics, isTicked }) =>
+      lab.untickedTopics.setTicked(source, topics, isTicked),
     'snapshots.listDrafts': () => listDrafts(lab.state),
     'snapshots.listNoteTopics': () => listNoteTopics(lab),
     'snapshots.saveDraft': (draft) => {

@@ -1,14 +1,19 @@
+import * as v from 'valibot';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
 import type { SavedRuns } from './saved-runs.ts';
 
-type TickedLab = Pick<LabContext, 'cluster' | 'workspaces'> & {
+type TickedLab = Pick<LabContext, 'cluster' | 'state' | 'workspaces'> & {
   readonly opened: LogSourceRegistry;
   readonly savedRuns: SavedRuns | undefined;
 };
 
-/** Keeps the topics that the user has unticked in the Export dialog, by source, until the process ends. */
+const STATE_KEY = 'untickedTopics';
+const STORED = v.array(v.tuple([v.string(), v.array(v.string())]));
+
+/** Keeps the topics that the user has unticked in the Export dialog, by source. A choice that cannot be stored holds until quitting. */
 export class UntickedTopics {
   readonly #lab: TickedLab;
   readonly #local: TickedLab | undefined;
@@ -21,7 +26,9 @@ export class UntickedTopics {
   constructor(lab: TickedLab, local: TickedLab | undefined, earlier: UntickedTopics | undefined) {
     this.#lab = lab;
     this.#local = local;
-    this.#bySource = earlier ? earlier.#bySource : new Map();
+    this.#bySource = earlier
+      ? earlier.#bySource
+      : new Map(lab.state.read(STATE_KEY, STORED)?.map(([key, topics]) => [key, new Set(topics)]));
   }
 
   /**
@@ -41,6 +48,14 @@ export class UntickedTopics {
     return topics;
   }
 
+  /** @throws The disk's error. */
+  setTicked(source: string | undefined, topics: readonly string[], isTicked: boolean): void {
+    const unticked = this.get(source);
+    for (const topic of topics) unticked[isTicked ? 'delete' : 'add'](topic);
+    const stored = [...this.#bySource].flatMap(([key, names]) => (names.size > 0 ? [[key, [...names]]] : []));
+    this.#lab.state.write(STATE_KEY, stored);
+  }
+
   /** Returns a function that forgets the choices for the lab's own topics. Call it once the present topics have been deleted. */
   prepareReset(): () => void {
     const { cluster, workspaces, savedRuns } = this.#lab;
@@ -51,8 +66,8 @@ export class UntickedTopics {
         workspaces.isForeign('topicId', id) || savedRuns?.externalTopicIds.has(id) ? name : [],
       );
     return () => {
-      const unticked = this.get(undefined);
-      for (const name of unticked) if (!programTopics.includes(name)) unticked.delete(name);
+      const own = [...this.get(undefined)].filter((name) => !programTopics.includes(name));
+      if (own.length > 0) ignoreDiskError(() => this.setTicked(undefined, own, true));
     };
   }
 }

@@ -2,7 +2,7 @@
  * Exports records as CSV (RFC 4180) or as a JSON array, one record per line. Keys and values are never truncated. They
  * are written as text if they are UTF-8 with no control characters except tabs and line breaks, and otherwise as
  * base64; `keyEncoding` and `valueEncoding` indicate which. A marker's key is written as COMMIT or ABORT. In CSV, text
- * that a spreadsheet would run as a formula gets a leading apostrophe, so only JSON is exact.
+ * that a spreadsheet would run as a formula gets a leading apostrophe, and so does such text after apostrophes of its own.
  */
 
 import { stringify } from 'csv-stringify/sync';
@@ -18,6 +18,7 @@ import {
 } from '#core/inspect/read/inspected-batch.ts';
 import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import { readControlStatus } from '#core/inspect/transactions/partition-report.ts';
+import { FORMULA_GUARD } from '#core/lab-api/records/record-fields.ts';
 import { type PartitionSegments, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
 
@@ -221,7 +222,8 @@ function* formatCsvRow(record: ExportedRecord): Generator<string, void> {
   const headers = record.headers.length === 0 ? '[]' : JSON.stringify(record.headers);
   // Only the key, the value and the headers can need escaping.
   const start = `${offset},${timestamp},${verdict},${producerId},${epoch},${sequence},${record.transactionFirstOffset ?? ''},${record.markerOffset ?? ''},`;
-  const cells = [key, keyEncoding, value, valueEncoding, headers];
+  const guard = (text: string | null) => text?.replace(FORMULA_GUARD, "''") ?? null;
+  const cells = [guard(key), keyEncoding, guard(value), valueEncoding, headers];
   if (!cells.some(isLongText)) return yield `${start}${stringify([cells], CSV_OPTIONS)}\r\n`;
   yield start;
   const quote = (piece: string, isFirst: boolean): string =>

@@ -65,6 +65,19 @@ describe('export of records as CSV or JSON', () => {
     },
   );
 
+  it.each(['=x', "'=x", "''-1", "'x"])('writes %j so that it is read back unchanged', async (value) => {
+    writePartition(Buffer.from(value));
+    const [files] = findPartitions(harness.disk, harness.path('large-0'));
+    if (files === undefined) throw new Error('no partition');
+    const options = { disk: harness.disk, files, format: 'csv', fromOffset: 0, toOffset: null } as const;
+    let text = '';
+    for await (const chunk of exportRecords({ ...options, task: harness.createTask() }))
+      text += chunk.toString();
+    expect(readRecords(text.replace(/^\ufeff/, ''), { fileName: 'a.csv' }).records).toMatchObject([
+      { value },
+    ]);
+  });
+
   function writePartition(value: Buffer): void {
     mkdirSync(harness.path('large-0'));
     const batch = buildBatch({ records: [{ timestamp: 1, key: null, value }] });

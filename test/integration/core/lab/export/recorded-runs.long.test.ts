@@ -213,7 +213,7 @@ test('lists a topic whose deletion has left the recording', async () => {
   );
 });
 
-test('keeps the unticked topics of each source, also of a file that is opened again', async () => {
+test('keeps the unticked topics of each source, also of a file that is opened again, and after quitting', async () => {
   const driver = await ReplayLab.start();
   await driver.user.runExternalApp();
   const path = await driver.export();
@@ -222,8 +222,11 @@ test('keeps the unticked topics of each source, also of a file that is opened ag
   await driver.calls['snapshots.setTicked']({ topics: ['a'], isTicked: true });
   await driver.calls['snapshots.setTicked']({ ...opened, topics: ['c'], isTicked: false });
   await driver.calls['opened.close']({ id: opened.source });
-  expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['b']);
-  expect(await driver.calls['snapshots.listUnticked'](await driver.open(path))).toEqual(['c']);
+  for (const _ of ['before', 'after']) {
+    expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['b']);
+    expect(await driver.calls['snapshots.listUnticked'](await driver.open(path))).toEqual(['c']);
+    await driver.relaunch();
+  }
 });
 
 test('keeps only a program’s topic unticked once the lab is emptied', async () => {
@@ -232,6 +235,8 @@ test('keeps only a program’s topic unticked once the lab is emptied', async ()
   await runRecipe(driver, 'zombie');
   await driver.calls['snapshots.setTicked']({ topics: ['payments', 'PRIVATE-topic'], isTicked: false });
   await driver.sim.settle(driver.sim.lab.empty(() => undefined));
+  expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['PRIVATE-topic']);
+  await driver.relaunch();
   expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['PRIVATE-topic']);
 });
 
