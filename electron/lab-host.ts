@@ -16,7 +16,7 @@ import {
   startUserLab,
 } from '#core/host/start-lab.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
-import { showMessageBox } from './error-dialogs.ts';
+import { showMessageBox, showNotice } from './error-dialogs.ts';
 import { getCurrentLabels } from './language.ts';
 import { PageEdits } from './page-edits.ts';
 import { announceQuit } from './single-instance.ts';
@@ -126,7 +126,10 @@ export class LabHost {
     announceQuit();
     const stopping = terminationSignal.aborted
       ? this.#running.terminate((line) => process.stderr.write(`fencepost: ${line}\n`))
-      : this.#running.stop();
+      : this.#running.stop().then(() => {
+          const { lostRun, lostRunDetail } = getCurrentLabels();
+          return this.#running.isRunSaved ? undefined : showNotice(lostRun, lostRunDetail);
+        });
     await stopping.finally(() => {
       this.#isStopped = true;
       app.quit();

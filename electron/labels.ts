@@ -70,6 +70,8 @@ const en = {
   unsavedCopy: 'Some logs in this temporary lab are too large to save',
   unsavedCopyDetail:
     'If you quit Fencepost, the largest logs in the sandbox are deleted and the other logs are saved. To keep all logs, press Cancel and then Export.',
+  lostRun: 'This run could not be saved',
+  lostRunDetail: 'Its last steps cannot be replayed. The disk may be full.',
   unsavedEdit: 'Your last edit of the records is not stored',
   unsavedEditDetail:
     'It has a mistake. If you quit Fencepost, the producer keeps its earlier records. To keep the edit, press Cancel and correct it.',
@@ -133,6 +135,8 @@ const ko: DesktopLabels = {
   unsavedCopy: '임시 실습 환경의 일부 로그가 너무 커서 저장할 수 없습니다',
   unsavedCopyDetail:
     'Fencepost를 종료하면 용량이 큰 로그는 삭제되고 나머지만 저장됩니다. 모두 보관하려면 취소한 뒤 내보내기를 누르세요.',
+  lostRun: '이 실행 기록을 저장하지 못했습니다',
+  lostRunDetail: '마지막 단계들은 다시 볼 수 없습니다. 디스크가 가득 찼을 수 있습니다.',
   unsavedEdit: '마지막으로 고친 레코드가 저장되지 않았습니다',
   unsavedEditDetail:
     '고친 내용에 오류가 있습니다. Fencepost를 종료하면 프로듀서에는 이전 레코드가 남습니다. 고친 내용을 보관하려면 취소한 뒤 오류를 바로잡으세요.',

@@ -56,6 +56,8 @@ interface RunningLabOptions {
  * replaces the `Lab`; the windows stay connected.
  */
 export class RunningLab {
+  /** False once stopping has failed to save the run's last steps. */
+  isRunSaved = true;
   readonly #options: RunningLabOptions;
   readonly #windows = new Scope();
   readonly #queue = new SerialQueue();
@@ -106,14 +108,16 @@ export class RunningLab {
   readonly stop = (): Promise<void> => this.#stop();
 
   /** Like `stop`, for when the user cannot be asked. It keeps the work that stopping would delete, and prints where it is. */
-  terminate(print: (line: string) => void): Promise<void> {
-    return this.#stop(({ kind, path }) => print(`${KEPT_WORK[kind]} ${path}`));
+  async terminate(print: (line: string) => void): Promise<void> {
+    await this.#stop(({ kind, path }) => print(`${KEPT_WORK[kind]} ${path}`));
+    if (!this.isRunSaved)
+      print('the run could not be saved, so its last steps cannot be replayed; the disk may be full');
   }
 
   #stop(onKept?: OnKept): Promise<void> {
     this.#stopped ??= this.#queue.enqueue(async () => {
       try {
-        await withTimeoutSignal(this.lab.platform.clock, QUIT_SAVE_TIMEOUT_MS, (signal) =>
+        this.isRunSaved = await withTimeoutSignal(this.lab.platform.clock, QUIT_SAVE_TIMEOUT_MS, (signal) =>
           stopAndSave(this.lab, signal, onKept),
         );
       } finally {
@@ -197,9 +201,12 @@ export class RunningLab {
   }
 }
 
-/** The brokers shut down first, so that a slow or failed save cannot affect the logs. */
-function stopAndSave(lab: Lab, signal?: AbortSignal, onKept?: OnKept): Promise<void> {
-  return lab.stop().finally(() => saveRun(lab, signal, onKept).catch(() => undefined));
+/** The brokers shut down first, so that a slow or failed save cannot affect the logs. Returns false if steps are lost. */
+async function stopAndSave(lab: Lab, signal?: AbortSignal, onKept?: OnKept): Promise<boolean> {
+  const stopping = lab.stop();
+  await Promise.allSettled([stopping]);
+  const isSaved = await saveRun(lab, signal, onKept).catch(() => false);
+  return stopping.then(() => isSaved);
 }
 
 /** Locks the data directory again, so that no other lab starts on the logs while they are read. */
@@ -207,12 +214,12 @@ async function saveRun(
   { savedRuns, searches, platform, directory }: Lab,
   signal?: AbortSignal,
   onKept?: OnKept,
-): Promise<void> {
-  if (savedRuns === undefined) return;
+): Promise<boolean> {
+  if (savedRuns === undefined) return true;
   const lock = lockDirectory(platform.disk, directory);
   try {
     if (onKept) for (const notice of await savedRuns.keepWork(searches, signal)) onKept(notice);
-    await savedRuns.save(signal);
+    return await savedRuns.save(signal);
   } finally {
     lock.release();
   }

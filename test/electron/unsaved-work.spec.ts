@@ -75,3 +75,24 @@ test('keeps an oversized copy without a question when the system shuts down', as
   const entries = await readEntries(desktop.path('data/fencepost-kept-copy.fence'));
   expect([...entries.keys()].join()).toContain('logs/load-0/');
 });
+
+test('quitting says so if the run cannot be saved', async ({ desktop }) => {
+  const window = await desktop.start();
+  const { app, labPage } = window;
+  await window.stubMessageBoxes();
+  await app.evaluate(() => {
+    const fs = process.getBuiltinModule('node:fs');
+    const { openSync } = fs;
+    fs.openSync = (path, ...rest) => {
+      if (!String(path).endsWith('.fence.tmp')) return openSync(path, ...rest);
+      throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC', syscall: 'open' });
+    };
+  });
+  await labPage.openSandbox();
+  await labPage.addProducer();
+  await app.evaluate((electron) => electron.app.quit());
+  await Promise.all([
+    app.waitForEvent('close'),
+    window.answerMessageBox('This run could not be saved', 'Continue'),
+  ]);
+});

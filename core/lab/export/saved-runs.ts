@@ -293,12 +293,14 @@ export class SavedRuns {
     for (const { path } of this.files.listFiles(directories)) ignoreDiskError(() => this.files.remove(path));
   }
 
-  /** Saves the stopped lab. It never rejects: after a failure or `signal`, the next launch completes the last background save. */
-  save(signal?: AbortSignal): Promise<void> {
+  /** Saves the stopped lab, and returns false if a failure or `signal` has cost steps. The next launch completes the last background save. */
+  save(signal?: AbortSignal): Promise<boolean> {
     return this.#enqueueSave(async () => {
       const results = await Promise.allSettled([this.#writeVisit(signal), this.#writeDemo(signal)]);
-      this.#setUnsaved(this.#hasUnsavedSteps && results.some(({ status }) => status === 'rejected'));
+      const isLost = this.#hasUnsavedSteps && results.some(({ status }) => status === 'rejected');
+      this.#setUnsaved(isLost);
       await this.#prune(signal).catch(() => undefined);
+      return !isLost;
     });
   }
 

@@ -62,6 +62,19 @@ test('does not switch without its saved run, unless the user agrees', async () =
   });
 });
 
+test.each([
+  [false, []],
+  [true, [[expect.stringMatching(/^the run could not be saved/)]]],
+])('says at once whether a run is lost at quitting (disk full: %s)', async (isFull, lines) => {
+  const { running, client } = await start({ data: join(createFolder(), 'data') });
+  await client.call('broker.crash', null);
+  if (isFull) failSavingRuns(running.lab.platform.disk);
+  const print = vi.fn();
+  await running.terminate(print);
+  expect(print.mock.calls).toEqual(lines);
+  expect(running.isRunSaved).toBe(!isFull);
+});
+
 test('sets no deadline for the save before a switch', async () => {
   const { running, client } = await start({ data: join(createFolder(), 'data') });
   await client.call('broker.crash', null);
