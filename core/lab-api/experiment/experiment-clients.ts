@@ -109,3 +109,17 @@ export function continueAutoSends(
   const latest = [...new Map([...earlier, ...later].map((each) => [each.process, each])).values()];
   return latest.length > 0 ? latest : undefined;
 }
+
+/** Returns the `refreshed` clients of a step with those of a later period, or undefined if there are none. */
+export function mergeRefreshed(
+  earlier: readonly string[] = [],
+  later: readonly string[] = [],
+): ExperimentStep['refreshed'] {
+  const letters = [...new Set([...earlier, ...later])];
+  return letters.length > 0 ? letters : undefined;
+}
+
+/** Returns true for a step that makes its producer send records. */
+export function isSend({ call }: StepAction): boolean {
+  return /^producers\.(send|sendTombstone|startAuto|killInTransaction)$/.test(call);
+}

@@ -53,7 +53,7 @@ export const OUTCOME = v.object({
   errors: list(v.object({ process: letter, name: v.pipe(v.string(), v.maxLength(200)) })),
   /** The clients whose transactional ID another instance took over. */
   fenced: list(letter),
-  /** What each consumer group received. See `Experiment.countsReceived`. */
+  /** The number of records that each consumer group received. See `Experiment.countsReceived`. */
   received: v.optional(list(receipt), []),
 });
 /** What changed between a step and the next. */
@@ -155,7 +155,7 @@ export const CHANGES = v.object({
   /** Replaces the version at the first step, and that of every step which sets one. */
   transactionVersion: v.optional(transactionVersion),
 });
-/** What an experiment is run again with. */
+/** The changed settings and transaction version of a run. */
 export type Changes = v.InferOutput<typeof CHANGES>;
 
 const recording = v.object({

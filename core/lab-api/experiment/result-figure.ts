@@ -1,7 +1,6 @@
 /** The drawing of a run's result, or of two. It is plain data that outlives its lab, and can come from a file. */
 import * as v from 'valibot';
 import {
-  type Field,
   flag,
   integer,
   list,
@@ -19,15 +18,13 @@ import { integerBetween, OFFSET_MAX } from '../common-schemas.ts';
 export const RESULT_LIMITS = { producers: 100, rows: 6, cells: 30, label: 1000 };
 
 /**
- * What is wrong with one cell.
+ * The finding about one cell.
  * - `again`: an earlier cell of the log, or of this group, has the same record.
  * - `late`: it follows a record that its producer sent later, or it is the marker of a late EndTxn.
  * - `split`: its key is also in another partition.
  * - `waiting`: an open transaction or replication keeps it from consumers.
  */
 const CELL_MARKS = ['again', 'late', 'split', 'waiting', 'lost', 'notStored', 'notReceived'] as const;
-
-type Value<F> = F extends Field<infer T> ? T : never;
 
 const count = metadata(integerBetween(0, OFFSET_MAX));
 const sentence = v.pipe(v.string(), v.maxLength(4000));
@@ -87,15 +84,15 @@ export const RESULT_FIGURE = struct({
 });
 
 /** A producer's card in a diagram of a whole run. */
-export type ResultProducer = Value<typeof RESULT_PRODUCER>;
+export type ResultProducer = v.InferOutput<typeof RESULT_PRODUCER>;
 /** A record or a marker in a result. */
-export type ResultCell = Value<typeof cell>;
+export type ResultCell = v.InferOutput<typeof cell>;
 /** A partition's log, or the records of a consumer. */
-export type ResultRow = Value<typeof row>;
+export type ResultRow = v.InferOutput<typeof row>;
 /** One run in one topic. */
-export type ResultPanel = Value<typeof panel>;
+export type ResultPanel = v.InferOutput<typeof panel>;
 /** The figure of a result step. */
-export type ResultFigure = Value<typeof RESULT_FIGURE>;
+export type ResultFigure = v.InferOutput<typeof RESULT_FIGURE>;
 
 /** The room of a label, in monospace characters. */
 export const LABEL_COLUMNS = 22;

@@ -120,7 +120,7 @@ export class Performer implements StepTarget {
     return (await this.adopt(step, begun ?? Promise.resolve(null))) ? undefined : failure;
   }
 
-  /** Gives the letters of a step that has begun to the clients that it starts. Returns false if the lab refuses it. */
+  /** Maps a step's letters to the clients that it has started. Returns false if the lab rejects the step. */
   async adopt(step: ExperimentStep, begun: Begun): Promise<boolean> {
     // A waiting message can keep a client's call open, whereas the lab refuses one at once.
     const canWait = step.call in OFFERS || step.call === 'producers.killInTransaction';

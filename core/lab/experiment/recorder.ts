@@ -12,6 +12,7 @@ import {
   continueAutoSends,
   findLaunched,
   findStepList,
+  mergeRefreshed,
 } from '#core/lab-api/experiment/experiment-clients.ts';
 import { addOutcomes, isSameOutcome, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import type { StepAction, StepCall, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
@@ -211,7 +212,7 @@ export class Recorder {
     const processId = this.#lab.processes.findProcessId(clientId) ?? '';
     const step = this.#steps.at(-1);
     if (this.tracker.stale.delete(processId) && step && this.#isRecording)
-      step.refreshed = [...new Set([...(step.refreshed ?? []), toProcessLabel(processId)])];
+      step.refreshed = mergeRefreshed(step.refreshed, [toProcessLabel(processId)]);
   }
 
   /** Gives the previous step what an auto-send committed while its successor was starting, because the player performs a step before it sends. */
@@ -418,7 +419,7 @@ export class Recorder {
         autoSends: continueAutoSends(previous.autoSends, autoSends),
         outOfSync,
         busy,
-        ...(refreshed && { refreshed: [...new Set([...(previous.refreshed ?? []), ...refreshed])] }),
+        refreshed: mergeRefreshed(previous.refreshed, refreshed),
       });
     // The player keeps following the tracker.
     else if (this.#steps.length === 0 && this.listener === undefined) this.clear();

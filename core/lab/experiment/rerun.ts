@@ -7,7 +7,7 @@ import type { StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { ResultSlide } from './result/result-slide.ts';
 import type { Script } from './script.ts';
 
-/** What an experiment would do without some steps, and with some changes. */
+/** An experiment to simulate, with the steps to leave out and the changes to apply. */
 export interface Question extends Script {
   /** The numbers of the steps to leave out, from 1. */
   readonly unticked: readonly number[];
@@ -15,7 +15,7 @@ export interface Question extends Script {
   readonly changes: ChangeList | undefined;
 }
 
-/** What a lab recorded while it performed a script. */
+/** The recording that a lab made while it performed a script. */
 export interface Replayed extends Script {
   /** For each step, the number of the script's step that was the latest when it began. */
   readonly numbers: readonly number[];
@@ -79,7 +79,7 @@ export interface Rerun {
   /** The last step of its story, once it has ended. */
   readonly resultStep: StoryStep | undefined;
   describe(): RerunView;
-  /** Returns what the lab's experiment stores as its `base`. */
+  /** Returns the `base` of the lab's experiment. */
   readBase(): Experiment['base'];
   /** Performs the next step if it has this number, and resolves when no step is playing. */
   next(number: number): Promise<void>;

@@ -9,7 +9,11 @@ import type {
   ExperimentView,
   Omission,
 } from '#core/lab-api/experiment/experiment.ts';
-import { continueAutoSends, listActors } from '#core/lab-api/experiment/experiment-clients.ts';
+import {
+  continueAutoSends,
+  listActors,
+  mergeRefreshed,
+} from '#core/lab-api/experiment/experiment-clients.ts';
 import { addOutcomes } from '#core/lab-api/experiment/outcome.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { formatExperiment, parseExperiment } from '../archive/stored-experiment.ts';
@@ -235,12 +239,8 @@ class StepSelector {
         fenced: step.outcome.fenced.filter(has),
         received: step.outcome.received.filter(({ group, topic }) =>
           [...clients].some(
-            ([
-              letter,
-              {
-                settings: { consumer },
-              },
-            ]) => has(letter) && consumer?.groupId === group && consumer.topic === topic,
+            ([letter, { settings }]) =>
+              has(letter) && settings.consumer?.groupId === group && settings.consumer.topic === topic,
           ),
         ),
       },
@@ -261,7 +261,7 @@ function continueLast(kept: ExperimentStep[], step: ExperimentStep): boolean {
     ...last,
     outcome: addOutcomes(last.outcome, outcome),
     autoSends: continueAutoSends(last.autoSends, autoSends),
-    ...(refreshed && { refreshed: [...new Set([...(last.refreshed ?? []), ...refreshed])] }),
+    refreshed: mergeRefreshed(last.refreshed, refreshed),
     ...(isFinishing && { waiting, outOfSync, busy }),
   });
   return true;

@@ -1,10 +1,8 @@
 /** Follows the clients of an experiment through its steps, to find the topics, patterns and lists that each has had. */
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
-import { listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
+import { isSend, listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import { DEFAULT_TEMPLATE, listNamedTopics, toPatternKey } from '#core/lab-api/record-template.ts';
 import type { DatedTopic, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-
-const SENDS = /^producers\.(send|sendTombstone|startAuto|killInTransaction)$/;
 
 /** A topic as the step at a position names it. */
 export type UsedTopic = DatedTopic & { readonly seq: number };
@@ -72,7 +70,7 @@ export function traceClients(steps: readonly ExperimentStep[]): readonly TracedS
     const automatic = step.outcome.records.flatMap((row) =>
       row.isUncounted && row.count > 0 ? (clients.get(row.process) ?? []) : [],
     );
-    markNeeded([...(SENDS.test(call) ? actors : []), ...automatic]);
+    markNeeded([...(isSend(step) ? actors : []), ...automatic]);
     return { step, clients: new Map(clients), given };
   });
   markNeeded([...present]);

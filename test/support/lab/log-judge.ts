@@ -7,7 +7,7 @@ import { Lab } from '#core/lab/lab.ts';
 import type { SimClock } from '#core/sim/sim-clock.ts';
 import { advanceUntilSettled } from '../fakes/simulated-time.ts';
 
-/** What a run did to a record. `name` is its topic and key, so the keys of a topic must be unique. */
+/** A violated guarantee for one record. `name` is its topic and key, so the keys of a topic must be unique. */
 export interface Harm {
   readonly kind: 'lost' | 'storedTwice' | 'receivedTwice' | 'abortedReceived' | 'outOfOrder';
   readonly name: string;

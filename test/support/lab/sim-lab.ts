@@ -37,7 +37,7 @@ const EMPTY_REPLAY_PAGE = '<script type="application/json" id="replay"></script>
 export class SimLab {
   /** Replaced by `relaunch`. */
   lab: Lab;
-  /** What the lab's simulator returned last. */
+  /** The latest return value of the lab's simulator. */
   latestAnswer: Awaited<ReturnType<Simulator>> | undefined;
   readonly #launch: (brokerCount?: BrokerCount) => Promise<Lab>;
   readonly #clock: SimClock;

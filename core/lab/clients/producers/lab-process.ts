@@ -47,7 +47,7 @@ export interface ReportedProducerState {
   readonly state: string;
 }
 
-/** What the clients of a lab that plays an experiment do differently. */
+/** The options of the clients in a lab that plays an experiment. */
 export interface Playing {
   /** Varies their random choices. With 0, those are the ones of an ordinary sandbox. */
   readonly seed: number;

@@ -28,7 +28,7 @@ export type SentRecord = {
   readonly valueCrc: number;
 };
 
-/** What became of a client's records since its last report. An index counts the records that the process has sent. */
+/** The records that a client has sent, batched and had acknowledged since its last report. An index counts the records that the process has sent. */
 export type RecordsReport = {
   readonly sent: SentRecord[];
   /** The records in each batch of a Produce request, in order. */

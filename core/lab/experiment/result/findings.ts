@@ -30,7 +30,7 @@ const KINDS = [
   ...DELAYS,
   ...(['fenced', 'received', 'committed', 'stored', 'aborted', 'open', 'placed', 'error'] as const),
 ];
-/** What a finding states. */
+/** The kind of a finding. */
 export type FindingKind = (typeof KINDS)[number];
 
 /** A record of a finding, with its number of copies, its partition for `placed`, or its status for `endedLate`. */

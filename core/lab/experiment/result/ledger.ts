@@ -22,12 +22,12 @@ export interface Send {
   readonly launch: readonly Send[];
   readonly index: number;
   readonly topic: LedgerTopic;
-  /** What a processor made it from. */
+  /** The input record, if a processor sent this one. */
   readonly input: Slot | undefined;
   isAcknowledged: boolean;
 }
 
-/** What has happened in a topic. */
+/** The appended records of a topic, and the groups that received them. */
 export interface LedgerTopic {
   readonly name: string;
   /** In order of appending, including those that a failover has removed. */

@@ -28,7 +28,7 @@ export interface ResultSlide extends Pick<ResultFigure, 'panels' | 'footnote'> {
   readonly quotedTopics: readonly string[];
 }
 
-/** What a slide says besides its results. */
+/** The contents of a slide besides its results. */
 interface Circumstances {
   readonly changes: ChangeList | undefined;
   readonly omissions: readonly Omission[];

@@ -57,7 +57,7 @@ export interface ResultTopic {
   readonly isAutomatic: boolean;
 }
 
-/** What became of each record, and the clients' errors. */
+/** The copies and deliveries of each record, and the clients' errors. */
 export interface RunResult extends Pick<Outcome, 'errors' | 'fenced'> {
   readonly topics: readonly ResultTopic[];
 }

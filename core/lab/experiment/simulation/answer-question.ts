@@ -30,7 +30,7 @@ export async function answerQuestion(host: SimulationHost, question: Question): 
   }
 }
 
-/** Returns the script without its unticked steps. It is recorded anew, because the outcomes of the others can name what those did. */
+/** Returns the script without its unticked steps. It is recorded again, because the stored outcomes of later steps can name their records. */
 async function correct(host: SimulationHost, { experiment, lists, unticked }: Question): Promise<Replayed> {
   const ticked = experiment.steps.flatMap((step, index) =>
     unticked.includes(index + 1) ? [] : { step, number: index + 1 },

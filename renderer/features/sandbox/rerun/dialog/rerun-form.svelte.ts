@@ -2,6 +2,7 @@ import { SvelteSet } from 'svelte/reactivity';
 import type { Experiment, ExperimentStep, SettingChange } from '#core/lab-api/experiment/experiment.ts';
 import {
   type ExperimentClient,
+  isSend,
   listActors,
   listClients,
   toProperties,
@@ -20,8 +21,6 @@ const SETUP_CALLS: readonly StepCall[] = [
   'consumers.start',
   'sandbox.load',
 ];
-/** The commands that can send a producer's records, or hand them to another. */
-const SENDING_CALL = /^producers\.(send|sendTombstone|killInTransaction|startAuto|startSecondInstance)$/;
 
 /** The user's choices in the Run again dialog. Steps are numbered from 1. */
 export class RerunForm {
@@ -58,9 +57,7 @@ export class RerunForm {
     for (const [index, { call, input }] of this.experiment.steps.entries()) {
       if (call !== 'producers.setRecords' || !input.records || causes.has(index + 1)) continue;
       const sends = this.experiment.steps.flatMap((step, later) =>
-        later > index && SENDING_CALL.test(step.call) && listActors(step).includes(input.process)
-          ? later + 1
-          : [],
+        later > index && usesRecords(step) && listActors(step).includes(input.process) ? later + 1 : [],
       );
       const cause = causes.get(sends.at(-1) ?? 0);
       if (cause !== undefined && sends.every((number) => causes.has(number))) causes.set(index + 1, cause);
@@ -115,6 +112,11 @@ export class RerunForm {
   undo(change: SettingChange): void {
     this.#changes = this.#changes.filter((each) => each !== change);
   }
+}
+
+/** A second instance takes over its first one's records. */
+function usesRecords(step: ExperimentStep): boolean {
+  return isSend(step) || step.call === 'producers.startSecondInstance';
 }
 
 function isSetup({ origin, call, outcome }: ExperimentStep): boolean {

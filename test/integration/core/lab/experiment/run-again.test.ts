@@ -1,4 +1,4 @@
-/** What the lab records, and how the player plays it. */
+/** The recording of an experiment, and its playback. */
 
 import { parse } from 'valibot';
 import { expect, test, vi } from 'vitest';

@@ -1,4 +1,4 @@
-/** What a simulated run must not get wrong, what a changed run remembers, and where notes go. */
+/** Simulated runs, the stored base of a changed run, and the notes that a new run inherits. */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import { readRunText } from '#core/lab/export/drafts.ts';
