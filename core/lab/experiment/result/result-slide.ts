@@ -84,6 +84,7 @@ export function createSlide(
     const body = [
       control && !first ? write('sentence', { clause: summary }) : [],
       also.map((each) => write('also', { clause: tell(each) })),
+      told.length > ALSO_MAX ? write('more', { count: told.length - ALSO_MAX }) : [],
       step ? write('skipped', { step, count: skipped.length - 1 }) : [],
       remarks.map((key) => write(key)),
     ];

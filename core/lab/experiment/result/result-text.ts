@@ -48,6 +48,7 @@ const en = {
   with: 'With {change}, {clause}.',
   sentence: '{clause}.',
   also: 'Also, {clause}.',
+  more: '{count, plural, one {# more finding is} other {# more findings are}} not shown.',
   same: 'the result is the same',
   changes: 'Changed: {changes}.',
   skipped:
@@ -124,6 +125,7 @@ const ko: Record<ResultTextKey, string> = {
   with: '{change} 적용 시 {clause}.',
   sentence: '{clause}.',
   also: '또한 {clause}.',
+  more: '그 밖의 {count, number}가지는 표시하지 않습니다.',
   same: '결과가 같습니다',
   changes: '변경: {changes}.',
   skipped: '“{step}” {count, plural, =0 {단계는} other {외 #개 단계는}} 실행할 수 없습니다.',

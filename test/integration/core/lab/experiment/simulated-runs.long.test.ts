@@ -192,3 +192,14 @@ test('does not call it a fix if a lost record is now not stored', async () => {
   const { text } = await ask(lab.sim, { settings: [{ ...A, key: 'acks', value: 'all' }] });
   expect(text).toMatch(/^With acks=all for A, ORD-1001 is not stored. Also, ORD-1001 is not lost./);
 });
+
+test('counts the findings that a slide has no room for', async () => {
+  const lab = await startShop();
+  for (const groupId of ['billing', 'shipping', 'audit', 'loyalty', 'search'])
+    await lab.press('consumers.start', { ...READER, groupId, isolation: 'read_uncommitted' });
+  await lab.think(5_000);
+  for (const name of ['send', 'abort'] as const) await lab.press(`producers.${name}`, A);
+  const { text } = await ask(lab.sim);
+  expect(text.match(/receives the aborted ORD-1001/g)).toHaveLength(3);
+  expect(text).toContain('2 more findings are not shown.');
+});
