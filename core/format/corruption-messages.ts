@@ -30,6 +30,8 @@ export const corruptionMessage = /* @__PURE__ */ defineMessages({
   'lab.corruption.crcMismatch': 'batch checksum mismatch',
   'lab.corruption.trailingBytes': '{size} trailing bytes are not a complete batch',
   'search.unreadableBatch': 'the batch at offset {offset} is malformed or too large to search',
+  'search.changedLog':
+    'compaction or deletion has since changed the log at offset {offset}, so only the records that remain were searched',
   'lab.side.cannotRead': 'it cannot be read: {reason}',
   'lab.side.missing': 'the file is missing',
   'lab.side.missingAborted':

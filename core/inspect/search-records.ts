@@ -5,7 +5,7 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import type { PartitionReader } from './pages/partition-reader.ts';
+import { isInLog, type PartitionReader } from './pages/partition-reader.ts';
 import { readScannedRecords } from './pages/scanned-records.ts';
 import { decodePayload, mayHaveSchema, previewPayload, toPayloadContexts } from './payload/decode-payload.ts';
 import type { InspectedRecord } from './read/inspected-batch.ts';
@@ -74,6 +74,7 @@ async function searchPartition(
   >();
   const awaitingMarker = new Set<ScannedTransaction>();
   let failure: Message | undefined;
+  let change: Message | undefined;
   // File and remote readers measure progress differently, so `scanTask` discards the progress that the reader reports.
   // The loop below reports the size of each batch instead.
   const scanTask = { yieldIfDue: () => task.yieldIfDue(), race: task.race.bind(task) };
@@ -92,11 +93,13 @@ async function searchPartition(
       continue;
     }
     const records = await readScannedRecords(batch, mayMatch);
-    if (records === undefined)
+    if (batch.isKept) {
+      if (!head.isControl) change ??= corruptionMessage('search.changedLog', { offset: head.baseOffset });
+    } else if (records === undefined)
       failure ??= corruptionMessage('search.unreadableBatch', { offset: head.baseOffset });
     for (const record of records ?? []) {
       await task.yieldIfDue();
-      const match = record.offset >= reader.logStartOffset && matchRecord(record, pattern, reader, preview);
+      const match = isInLog(reader, batch, record.offset) && matchRecord(record, pattern, reader, preview);
       if (!match) continue;
       if (transaction) awaitingMarker.add(transaction);
       if (found.set(match, transaction).size === limit) break;
@@ -107,7 +110,7 @@ async function searchPartition(
       ...match,
       verdict: transaction?.outcome ?? ('plain' as const),
     })),
-    failure,
+    failure: failure ?? change,
   };
 }
 

@@ -6,7 +6,7 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { openBoundedRecords, readBoundedLegacyRecords } from '../read/bounded-records.ts';
 import { type FoundRecord, type RecordContentsRequest, toRecordContentsView } from '../record-contents.ts';
 import type { RecordContentsView } from '../views/record-views.ts';
-import type { PartitionReader } from './partition-reader.ts';
+import { isInLog, type PartitionReader } from './partition-reader.ts';
 import type { LogPosition } from './walk-batches.ts';
 
 /** Number of records skipped between checks for yielding. */
@@ -55,7 +55,11 @@ export async function readRecordAt(
   request: RecordContentsRequest & LogPosition,
   task: Task,
 ): Promise<RecordContentsView | null> {
-  for await (const { head, segment, load } of reader.scan(request.offset, task, request).batches) {
+  for await (const scanned of reader.scan(request.offset, task, request).batches) {
+    const { head, segment, load, isKept } = scanned;
+    // A scan can begin at an earlier batch.
+    if (reader.isLive && head.lastOffset < request.offset) continue;
+    if (!isInLog(reader, scanned, request.offset)) return null;
     // When reading files, a batch at another position means that the requested batch is corrupt and the scan skipped
     // it.
     if (!reader.isLive && (segment !== request.segment || head.position !== request.position)) return null;
@@ -69,7 +73,7 @@ export async function readRecordAt(
       { headers: [], ...found },
       { ...request, schemas: reader.schemas, isControl: head.isControl },
     );
-    if (batch instanceof LegacyMessage || !batch?.hasDeleteHorizon) return view;
+    if (batch instanceof LegacyMessage || !batch?.hasDeleteHorizon || isKept) return view;
     return { ...view, deleteHorizonMs: batch.baseTimestamp };
   }
   return null;

@@ -54,6 +54,20 @@ export interface ScannedBatch {
   /** Base offset of the segment. Like `head.position`, it is −1 for a fetched batch. */
   readonly segment: number;
   readonly marker: Marker | undefined;
+  /**
+   * Set at an earlier position if the batch has since been changed or removed. `head` is then the earlier header, and `load` returns
+   * the present batch, if any. Returns true if a loaded record belongs to both the earlier and the present log.
+   */
+  readonly isKept?: (offset: number) => boolean;
   /** Returns the whole batch, or undefined if it is too large to load. */
   load(): Promise<RecordBatch | LegacyMessage | undefined>;
+}
+
+/** Returns false for a loaded record that is no longer in the log, although its bytes are. */
+export function isInLog(
+  { logStartOffset }: PartitionReader,
+  { isKept }: ScannedBatch,
+  offset: number,
+): boolean {
+  return offset >= logStartOffset && (isKept?.(offset) ?? true);
 }

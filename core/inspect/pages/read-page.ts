@@ -11,6 +11,7 @@ import {
 } from '../record-views.ts';
 import type { BatchView } from '../views/log-views.ts';
 import { BatchViewBuilder, type TrackedBatch } from './batch-view-builder.ts';
+import { clipBatch } from './clip-batch.ts';
 import type { PartitionReader, ScannedBatch } from './partition-reader.ts';
 
 /** How far to read before (in offsets) and after (in bytes) a page to find its transaction boundaries. */
@@ -129,7 +130,8 @@ async function readRange(
   for (const batch of await reader.findUnindexedAborts(aborted, markerSegments, task))
     batch.isAbortUnindexed = true;
   for (const batch of batches) reader.annotate?.(batch);
-  return batches;
+  // DeleteRecords can move the log start offset into the middle of a batch.
+  return batches.map((batch) => clipBatch(batch, reader.logStartOffset));
 }
 
 /** Collects the batches of a range, then reads on until their markers are found or the look-ahead limit is reached. */

@@ -52,8 +52,8 @@ export type BatchView = {
   /** Aborted, but missing from the transaction index, so read_committed does not skip it. */
   readonly isAbortUnindexed?: true | undefined;
   /**
-   * Set at an earlier position if the batch has since left the log. `records` then has only the first keys and values, with −1 as their
-   * timestamps and sizes. With the status `gap`, it stands for a range of offsets about which nothing was recorded.
+   * Set at an earlier position if the log no longer has the batch as it was. `records` then has those that remain, and the first few
+   * others. With the status `gap`, it stands for a range of offsets about which nothing was recorded.
    */
   readonly isRemoved?: true | undefined;
   /** First offset of its transaction in this partition. */
@@ -65,11 +65,11 @@ export type BatchView = {
   readonly recordCount: number;
   /** Empty if only batch headers were requested or the records are corrupt. */
   readonly records: readonly RecordView[];
-  /** Set if `records` is only a part of a large batch. */
+  /** Set if `records` is only a part of a large batch, or omits those below the log start offset. */
   readonly slice?: RecordSlice | undefined;
 };
 
-/** The loaded part of a large batch. */
+/** The loaded part of a batch. */
 export type RecordSlice = {
   /** First offset of the slice. `from` and `to` are inclusive, and all records between them are present. */
   readonly from: number;

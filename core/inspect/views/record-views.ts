@@ -19,6 +19,8 @@ export type RecordView = {
   /** The number of further headers, if any. */
   readonly omittedHeaders?: number;
   readonly sequence: number;
+  /** Set at an earlier position if it has since left the log. Its timestamp and sizes are then −1. */
+  readonly isRemoved?: true | undefined;
 };
 
 /** A key, value or header value, possibly truncated. */

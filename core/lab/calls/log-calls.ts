@@ -170,12 +170,11 @@ async function readBatchBytes(
   if (!('baseOffset' in input)) requirePresent(input);
   if (!('baseOffset' in input) || ('position' in input && !reader.isLive)) return readFile(input);
   const { baseOffset } = input;
-  for await (const { head, segment, load } of reader.scan(baseOffset, task).batches) {
+  for await (const { head, segment, load, isKept } of reader.scan(baseOffset, task).batches) {
     if (head.baseOffset === baseOffset) {
-      const fetched = reader.isLive || source.files === undefined ? await load() : undefined;
-      // The log no longer has this batch of an earlier position.
-      if (reader.isLive && fetched === undefined)
+      if (isKept)
         throw labError('EVICTED', labMessage('lab.noBatch', { offset: baseOffset }), 'hint.deleted');
+      const fetched = reader.isLive || source.files === undefined ? await load() : undefined;
       const { position } = head;
       if (fetched === undefined || (source.files !== undefined && input.at === undefined))
         return readFile({ segment, position });

@@ -1,13 +1,13 @@
 /** The lanes of a replay page whose source has only logs. */
 
 import type { Task } from '#core/base/task.ts';
+import { clipBatch, getSlice } from '#core/inspect/pages/clip-batch.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { previewTogether } from '#core/inspect/record-views.ts';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogSource } from '../sources/logs/log-source.ts';
-import { clipBatch, getSlice } from '../views/lane-views.ts';
 
 type RecordRange = Pick<SnapshotSelection, 'fromMs' | 'toMs'> & { readonly recordsMax: number };
 

@@ -102,9 +102,7 @@ export class LaneViews {
     const task = new Task({ clock: this.#source.clock });
     const batches = logs
       .openPartition(log.topicPartition)
-      .then((reader) => readBatchTail(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task))
-      // DeleteRecords can move the log start offset into the middle of a batch.
-      .then((views) => views.map((batch) => clipBatch(batch, logStartOffset)));
+      .then((reader) => readBatchTail(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task));
     cache.set(partition, { key, batches });
     // Do not cache a failed read. The caller still receives the error.
     batches.catch(() => cache.delete(partition));
@@ -129,19 +127,4 @@ function listAmbiguousWriters(topic: string, writes: readonly Write[], { history
 /** Shows a transaction as open if its marker was appended during the read, to stay consistent with the offsets read earlier. */
 function ignoreLaterMarker(batch: BatchView, { openTransactions }: PartitionView): BatchView {
   return findStart(openTransactions, batch) ? { ...batch, verdict: 'open', markerOffset: null } : batch;
-}
-
-/** Returns the offsets of a batch's loaded records, and the index of the first. */
-export function getSlice({ slice, baseOffset, lastOffset }: BatchView): NonNullable<BatchView['slice']> {
-  return slice ?? { from: baseOffset, to: lastOffset, index: 0 };
-}
-
-/** Omits the records of a batch that are outside an inclusive offset range. */
-export function clipBatch(batch: BatchView, fromOffset: number, toOffset = Infinity): BatchView {
-  const loaded = getSlice(batch);
-  const [from, to] = [Math.max(loaded.from, fromOffset), Math.min(loaded.to, toOffset)];
-  if (from === loaded.from && to === loaded.to) return batch;
-  const index = loaded.index + batch.records.filter(({ offset }) => offset < from).length;
-  const records = batch.records.filter(({ offset }) => offset >= from && offset <= to);
-  return { ...batch, records, slice: { from, to, index } };
 }

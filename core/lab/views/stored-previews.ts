@@ -35,8 +35,8 @@ export async function takeStoredPreviews<View>(
   const stored = new Map<string, RecordView>();
   for (const topic of topics)
     for (const lane of await listLanes(source, { topics: [topic], recordsMax, lanesMax: LANES_MAX }))
-      for (const record of lane.batches.flatMap(({ records, isRemoved }) => (isRemoved ? [] : records)))
-        stored.set(toId({ ...lane, offset: record.offset }), record);
+      for (const record of lane.batches.flatMap(({ records }) => records))
+        if (!record.isRemoved) stored.set(toId({ ...lane, offset: record.offset }), record);
   return mapRecords(view, (record) => {
     const position = positions.get(record);
     const found = position && stored.get(toId(position));

@@ -5,7 +5,7 @@
   import FilterIcon from '@lucide/svelte/icons/funnel';
   import { tick } from 'svelte';
   import { getKnownValue } from '#core/base/known.ts';
-  import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
+  import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
   import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { shortenFileName } from '../../drawings/segments/segment-labels.ts';
@@ -74,7 +74,9 @@
       return text.t('logs.summaryMatches', { matches: matching.length, count: all.length });
     }
     const markers = batches.filter((batch) => batch.marker !== null).length;
-    const records = batches.reduce((sum, batch) => sum + (batch.marker ? 0 : batch.recordCount), 0);
+    const countRecords = ({ marker, slice, records, recordCount }: BatchView) =>
+      marker ? 0 : slice && logs.mode === 'records' ? records.length : recordCount;
+    const records = batches.reduce((sum, batch) => sum + countRecords(batch), 0);
     return text.t('logs.summary', { records, markers });
   }
 

@@ -28,6 +28,8 @@ export const corruptionMessagesKo: Translation<typeof corruptionMessage> = {
   'lab.corruption.crcMismatch': '배치 체크섬이 일치하지 않습니다',
   'lab.corruption.trailingBytes': '마지막 {size}바이트는 완전한 배치가 아닙니다',
   'search.unreadableBatch': '오프셋 {offset}의 배치는 형식이 잘못되었거나 너무 커서 검색할 수 없습니다',
+  'search.changedLog':
+    '이후 컴팩션이나 삭제로 오프셋 {offset}의 로그가 바뀌어, 남아 있는 레코드만 검색했습니다',
   'lab.side.cannotRead': '읽을 수 없습니다: {reason}',
   'lab.side.missing': '파일이 없습니다',
   'lab.side.missingAborted':

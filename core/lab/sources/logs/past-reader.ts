@@ -25,16 +25,21 @@ interface PastPartition {
   readonly present: PartitionReader | undefined;
 }
 
+/** A batch that the log no longer has as it was. `recorded` is undefined if the history lacks it. */
+type ChangedBatch = Required<Pick<ScannedBatch, 'isKept'>> & { readonly recorded: RecordedBatch | undefined };
+
+const isNeverKept = () => false;
+
 /**
- * Creates a reader of a log as it was at an earlier position. It reads the present log as far as that is unchanged. Batches that
+ * Creates a reader of a log as it was at an earlier position. Every record that is still in the log is read from there. Those that
  * truncation, retention, compaction or deletion has removed since come from the history, and are marked with `isRemoved`.
  */
 export function createPastReader(past: PastPartition): PartitionReader {
   const { history, at, partition, state, present } = past;
   const recorded = history.partitions.find(partition, at);
-  /** The removed batches that scans have yielded, by base offset. Null stands for a range that was not recorded. */
-  const removed = new Map<number, RecordedBatch | null>();
-  const isStored = ({ baseOffset }: TransactionalBatch): boolean => !removed.has(baseOffset);
+  /** The changed batches and the unrecorded ranges that scans have yielded, by base offset. */
+  const changed = new Map<number, ChangedBatch>();
+  const findCopy = ({ baseOffset }: TransactionalBatch) => changed.get(baseOffset)?.recorded?.copy;
   return {
     ...present,
     topic: partition.topic,
@@ -42,16 +47,16 @@ export function createPastReader(past: PastPartition): PartitionReader {
     isLive: true,
     scan: (offset, task) => ({
       isFromStart: offset <= (state.segments[0]?.baseOffset ?? state.logStartOffset),
-      batches: scanBatches(past, offset, removed, task),
+      batches: scanBatches(past, offset, changed, task),
     }),
     listOpenTransactions: async () => state.openTransactions,
     async findOutcomes(batches, task) {
-      const ended = batches.filter((batch) => isStored(batch) && !findStart(state.openTransactions, batch));
+      const ended = batches.filter((batch) => !findCopy(batch) && !findStart(state.openTransactions, batch));
       const outcomes = ended.length === 0 ? [] : await present?.findOutcomes(ended, task);
       return batches.map((batch) => {
         const start = findStart(state.openTransactions, batch);
         if (start !== undefined) return { verdict: 'open', transactionFirstOffset: start.firstOffset };
-        const copy = removed.get(batch.baseOffset)?.copy;
+        const copy = findCopy(batch);
         const status = copy && recorded?.getStatus(copy, at);
         const verdict = status === 'committed' || status === 'aborted' ? status : 'open';
         return outcomes?.[ended.indexOf(batch)] ?? { verdict };
@@ -63,11 +68,15 @@ export function createPastReader(past: PastPartition): PartitionReader {
       return found !== undefined && found.offset < state.logEndOffset ? found : undefined;
     },
     annotate(batch) {
-      const known = removed.get(batch.baseOffset);
+      const change = changed.get(batch.baseOffset);
       // A marked batch without records would stand for an unknown range.
-      if (known === undefined || known?.recordCount === 0) return;
+      if (change === undefined || change.recorded?.recordCount === 0) return;
+      const kept = batch.records.filter(({ offset }) => change.isKept(offset));
+      // Records that are added to one slice would shift the indexes of the next.
+      const previews = change.recorded && !batch.slice ? toRecordViews(change.recorded) : [];
+      const removed = previews.filter(({ offset }) => kept.every((record) => record.offset !== offset));
       batch.isRemoved = true;
-      batch.records = known === null ? [] : toRecordViews(known);
+      batch.records = [...kept, ...removed].sort((a, b) => a.offset - b.offset);
     },
   };
 }
@@ -75,7 +84,7 @@ export function createPastReader(past: PastPartition): PartitionReader {
 async function* scanBatches(
   { history, isCurrent, at, partition, state, present }: PastPartition,
   fromOffset: number,
-  removed: Map<number, RecordedBatch | null>,
+  changed: Map<number, ChangedBatch>,
   task: YieldingTask,
 ): AsyncGenerator<ScannedBatch> {
   const log = new RecordedLog(history.partitions.find(partition, at), state, at, isCurrent);
@@ -89,10 +98,10 @@ async function* scanBatches(
       // The offsets in a log snapshot's events can be too large to increment.
       if (end <= next) return;
       if (known?.copy) {
-        removed.set(known.baseOffset, known);
+        changed.set(known.baseOffset, { recorded: known, isKept: isNeverKept });
         yield toScannedCopy(known.copy, known, log.findSegment(known.baseOffset) ?? NONE);
       } else if (!log.isOffsetGap(next) || !log.isOffsetGap(end - 1)) {
-        removed.set(next, null);
+        changed.set(next, { recorded: undefined, isKept: isNeverKept });
         yield createUnknownRange(next, end - 1);
       }
       next = end;
@@ -104,10 +113,10 @@ async function* scanBatches(
     for await (const stored of present.scan(fromOffset, task).batches) {
       const { head } = stored;
       if (head.baseOffset >= storedEnd || head.leaderEpoch > state.leaderEpoch) break;
-      const batch = log.relocate(stored);
-      // An export omits the records below its log start offset, also from within a batch.
-      const isTrimmed = head.isSparse && Math.max(next, head.baseOffset) < present.logStartOffset;
-      if (batch === undefined || isTrimmed) continue;
+      const batch = log.relocate(stored, present.logStartOffset);
+      if (batch === undefined) continue;
+      if (batch.isKept)
+        changed.set(head.baseOffset, { recorded: log.find(head.baseOffset), isKept: batch.isKept });
       if (!isCurrent || next < Math.max(log.rewrittenEnd, present.logStartOffset))
         yield* scanRemoved(head.baseOffset);
       next = Math.max(next, head.lastOffset + 1);
@@ -140,6 +149,7 @@ function toScannedCopy(
     head,
     segment,
     marker: type === '' || recordCount === 0 ? undefined : { type, coordinatorEpoch },
+    isKept: isNeverKept,
     load: async () => undefined,
   };
 }
@@ -147,7 +157,7 @@ function toScannedCopy(
 /** Returns a batch without records, which is shown as a gap. */
 function createUnknownRange(baseOffset: number, lastOffset: number): ScannedBatch {
   const head = Object.assign(new MutableBatchHeader(), { position: NONE, baseOffset, lastOffset });
-  return { head, segment: NONE, marker: undefined, load: async () => undefined };
+  return { head, segment: NONE, marker: undefined, isKept: isNeverKept, load: async () => undefined };
 }
 
 /** Returns the records whose previews were recorded. */
@@ -161,6 +171,7 @@ function toRecordViews({ baseOffset, copy, offsets }: RecordedBatch): RecordView
     keySize: NONE,
     valueSize: NONE,
     headers: [],
+    isRemoved: true as const,
     sequence: baseSequence === NONE ? NONE : addSequence(baseSequence, index),
   }));
   // An export replaces the contents that it omits with null.

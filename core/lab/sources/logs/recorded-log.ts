@@ -21,6 +21,7 @@ export class RecordedLog {
   /** The offset below which the two logs may have been compacted differently. */
   readonly rewrittenEnd: number;
   readonly #partition: Partition | undefined;
+  readonly #startOffset: number;
   readonly #segments: PartitionState['segments'];
   readonly #batches: readonly RecordedBatch[];
   /** The end of the compacted part of the log, and the offset from which all batches of that part are known. */
@@ -30,7 +31,7 @@ export class RecordedLog {
   readonly #isCurrent: boolean;
 
   /** @param isCurrent False if the present log may have been compacted after the history of `partition` ended. */
-  constructor(partition: Partition | undefined, { segments }: PartitionState, at: Seq, isCurrent: boolean) {
+  constructor(partition: Partition | undefined, state: PartitionState, at: Seq, isCurrent: boolean) {
     const leader = partition?.leader.at(at);
     this.#isSameLeader = leader === undefined || leader === partition?.leader.latest;
     const round = partition?.findCompaction(at);
@@ -44,7 +45,8 @@ export class RecordedLog {
     this.rewrittenEnd = this.#isSameLeader && round === latest[0] ? 0 : Math.max(end, ...latestEnds);
     this.#partition = partition;
     this.#isCurrent = isCurrent;
-    this.#segments = segments;
+    this.#startOffset = state.logStartOffset;
+    this.#segments = state.segments;
     this.#compactedEnd = end;
     this.#listedFrom = round?.effect?.fromOffset ?? end;
     const copies = partition?.read(at) ?? [];
@@ -64,6 +66,12 @@ export class RecordedLog {
   /** Returns the first recorded batch that ends at or after an offset. */
   findFrom(offset: number): RecordedBatch | undefined {
     return this.#batches[findFirstIndex(this.#batches, ({ lastOffset }) => lastOffset >= offset)];
+  }
+
+  /** Returns the recorded batch with a base offset. */
+  find(baseOffset: number): RecordedBatch | undefined {
+    const found = this.findFrom(baseOffset);
+    return found?.baseOffset === baseOffset ? found : undefined;
   }
 
   /** Returns the base offset of the segment that contained an offset. */
@@ -86,21 +94,35 @@ export class RecordedLog {
     return offset >= this.#listedFrom && offset < Math.min(this.#compactedEnd, nextBatchOffset);
   }
 
-  /** Returns a batch of the present log with its earlier segment and position, or undefined if it may have been different or absent. */
-  relocate(batch: ScannedBatch): ScannedBatch | undefined {
-    const { baseOffset, size, count, isSparse } = batch.head;
+  /**
+   * Returns a batch of the present log with its earlier segment, position and header. Undefined if it has changed since, and none of
+   * its records is known to be in both logs.
+   */
+  relocate(batch: ScannedBatch, presentStartOffset: number): ScannedBatch | undefined {
+    const { baseOffset, lastOffset, size, count, isSparse } = batch.head;
     const isRewritten = baseOffset < this.rewrittenEnd;
-    if (!isRewritten && this.#isSameLeader && this.#isCurrent) return batch;
-    const found = this.findFrom(baseOffset);
-    const known = found?.baseOffset === baseOffset ? found : undefined;
-    if (!this.#isCurrent && isSparse && known?.recordCount !== count) return undefined;
+    // Deleted records stay on disk for a while, but an export omits them.
+    const isTrimmed = Math.max(baseOffset, this.#startOffset) < Math.min(presentStartOffset, lastOffset + 1);
+    if (!isRewritten && !isTrimmed && this.#isSameLeader && this.#isCurrent) return batch;
+    const known = this.find(baseOffset);
+    // A replica only ever loses records, but another one can still have those that this one had compacted away.
+    const isSubset = this.#isSameLeader || baseOffset >= this.#compactedEnd;
+    const isSame = known ? known.size === size && known.recordCount === count : !isSparse && isSubset;
+    const isChanged =
+      isTrimmed || (isRewritten && !isSame) || (!this.#isCurrent && isSparse && known?.recordCount !== count);
     const segment = this.findSegment(baseOffset) ?? batch.segment;
-    if (!isRewritten && segment === batch.segment) return batch;
-    const isUnchanged = known
-      ? known.size === size && known.recordCount === count
-      : !isSparse && (this.#isSameLeader || baseOffset >= this.#compactedEnd);
-    if (isRewritten && !isUnchanged) return undefined;
+    if (!isChanged && !isRewritten && segment === batch.segment) return batch;
     const head = Object.assign(new MutableBatchHeader(), batch.head, { position: known?.position ?? NONE });
-    return { head, segment, marker: batch.marker, load: () => batch.load() };
+    const relocated = { head, segment, marker: batch.marker, load: () => batch.load() };
+    if (!isChanged) return relocated;
+    const offsets = isSubset ? undefined : (known?.offsets ?? []);
+    if (count === 0 || lastOffset < presentStartOffset || offsets?.length === 0) return undefined;
+    head.size = known?.size ?? size;
+    head.count = known?.recordCount ?? lastOffset - baseOffset + 1;
+    head.maxTimestamp = NONE;
+    return {
+      ...relocated,
+      isKept: (offset) => offset >= presentStartOffset && (offsets?.includes(offset) ?? true),
+    };
   }
 }

@@ -1,5 +1,6 @@
 import type { History } from '#core/history/history.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
+import { clipBatch } from '#core/inspect/pages/clip-batch.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -21,7 +22,6 @@ import type { Source } from '../../sources/source.ts';
 import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
-import { clipBatch } from '../lane-views.ts';
 import { toProcessView } from '../process-views.ts';
 import { LANES_MAX, listLanes } from '../source-lanes.ts';
 import { takeStoredPreviews } from '../stored-previews.ts';

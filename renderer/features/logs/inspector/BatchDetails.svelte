@@ -70,12 +70,11 @@
     );
   const keyLabels = $derived(comparePart('key'));
   const valueLabels = $derived(comparePart('value'));
-  const selectedRecordOffset = $derived.by(() => {
-    if (batch === null || batch.marker !== null) return null;
-    const selectedRecord = batch.records.find(({ offset }) => offset === selected.offset);
+  const selectedRecord = $derived.by(() => {
+    if (batch === null || batch.marker !== null) return undefined;
     // The base offset stands for the batch, whose first record may be compacted away. A large batch's slice may still be loading.
     const isWholeBatch = batch.slice === undefined && selected.offset === batch.baseOffset;
-    return (selectedRecord ?? (isWholeBatch ? batch.records[0] : undefined))?.offset ?? null;
+    return isWholeBatch ? batch.records[0] : batch.records.find(({ offset }) => offset === selected.offset);
   });
   const sequences = $derived.by(() => {
     if (batch === null || batch.baseSequence < 0) return '-1';
@@ -145,10 +144,9 @@
       {/if}
     </div>
   </InspectorSection>
-  {#if selectedRecordOffset !== null &&
-    isTombstone(batch.records.find(({ offset }) => offset === selectedRecordOffset) ?? null)}
-    {#key `${partition} ${selectedRecordOffset}`}
-      <TombstoneDetails partition={selected} {batch} offset={selectedRecordOffset} />
+  {#if selectedRecord && isTombstone(selectedRecord)}
+    {#key `${partition} ${selectedRecord.offset}`}
+      <TombstoneDetails partition={selected} {batch} offset={selectedRecord.offset} />
     {/key}
   {/if}
   {#if note}
@@ -160,8 +158,8 @@
   {#if batch.isTransactional && batch.marker !== null}
     <BatchTransaction partition={selected} {batch} />
   {/if}
-  {#if selectedRecordOffset !== null && !batch.isRemoved}
-    <RecordContents partition={selected} {batch} offset={selectedRecordOffset} />
+  {#if selectedRecord && !selectedRecord.isRemoved}
+    <RecordContents partition={selected} {batch} offset={selectedRecord.offset} />
   {/if}
   <InspectorSection title={text.t(batch.marker ? 'inspector.marker' : 'inspector.batch')}>
     <KeyValueList

@@ -11,12 +11,11 @@ export function getLoadedRange({ slice, baseOffset, lastOffset }: BatchView): Ex
 }
 
 /** Returns whether a batch has a record or marker at an offset. Compaction removes records, but keeps the batch's offset range. */
-export function hasRecordAt(
-  { baseOffset, lastOffset, recordCount, records }: BatchView,
-  offset: number,
-): boolean {
-  if (offset < baseOffset || offset > lastOffset) return false;
-  return recordCount > lastOffset - baseOffset || records.some((record) => record.offset === offset);
+export function hasRecordAt(batch: BatchView, offset: number): boolean {
+  const { from, to } = getLoadedRange(batch);
+  if (offset < from || offset > to) return false;
+  const isDense = batch.recordCount > batch.lastOffset - batch.baseOffset;
+  return isDense || batch.records.some((record) => record.offset === offset);
 }
 
 /** Returns whether the batch's records within `margin` offsets of `offset` are loaded. */

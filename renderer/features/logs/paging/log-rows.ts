@@ -92,7 +92,9 @@ export interface LogRowsOptions {
 export function buildLogRows(loaded: LoadedRange, options: LogRowsOptions): readonly LogRow[] {
   const { unit, range, isNewestFirst, lastStableOffset } = options;
   const rows: LogRow[] = [];
-  let next = Math.max(loaded.from, Math.min(range.start, loaded.batches[0]?.baseOffset ?? range.start));
+  // The first batch can begin below the log start offset, where its offsets are a gap.
+  const start = Math.min(range.start, loaded.batches[0]?.baseOffset ?? range.start);
+  let next = loaded.from > range.start ? loaded.from : start;
   let needsLsoRow = lastStableOffset !== null && lastStableOffset >= next && lastStableOffset <= loaded.to;
   const add = (row: LogRow): void => {
     if (row.first > next) rows.push(createGapRow(next, row.first - 1));

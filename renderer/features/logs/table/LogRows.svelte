@@ -94,6 +94,7 @@
     const { source, cursor } = labWindow;
     if (!source.isLive || !hasFiles || cursor.isPast) return '';
     const isKnown = (row: GapRow) =>
+      row.last < partition.logStartOffset ||
       gaps.some((gap) => gap.fromOffset <= row.last && gap.toOffset >= row.first);
     if (logs.scroll.rows.every((row) => row.kind !== 'gap' || isKnown(row))) return '';
     return `${partitionName(partition)} ${partition.segments.map((each) => each.isActive || each.sizeBytes)}`;
@@ -108,6 +109,7 @@
 
   /** Describes the known causes of an offset gap, or just its size if no scan has found a cause. */
   function formatGapCause({ first, last }: GapRow): string {
+    if (last < partition.logStartOffset) return text.t('offsetSummary.cause.deleted');
     if (
       logs.batches.some((batch) => batch.isRemoved && batch.baseOffset <= last && batch.lastOffset >= first)
     )
