@@ -21,7 +21,7 @@ export type RunName = {
 };
 
 /**
- * The moments that can name a run, in order of preference: results of faults, faults, commits and ordinary work. Their headlines contain
+ * The moments that can name a run, in order of preference: results of faults, faults, aborts, changes of a log, commits and ordinary work. Their headlines contain
  * no record contents, so the name is safe in a redacted export.
  */
 const NAMING_MOMENTS: readonly (readonly MomentName[])[] = [
@@ -31,13 +31,31 @@ const NAMING_MOMENTS: readonly (readonly MomentName[])[] = [
     'sequenceReused',
   ],
   [
-    ...(['zombie', 'replaced', 'restarted', 'aborted', 'process', 'broker'] as const),
-    ...(['ackLost', 'requestLost', 'rejected', 'gaveUp'] as const),
+    ...([
+      'zombie',
+      'replaced',
+      'restarted',
+      'process',
+      'connection',
+      'broker',
+      'outlived',
+      'overtook',
+    ] as const),
+    ...(['fault', 'ackLost', 'requestLost', 'messageLost', 'gaveUp', 'storedLate', 'lateIgnored'] as const),
+    ...(['rejected', 'markersRejected', 'sendFailed'] as const),
   ],
-  ['committed', 'processed'],
+  ['aborted', 'keyMoved', 'truncated', 'compacted'],
+  ['committed', 'processed', 'endReported', 'completed'],
   ['stored', 'offsetsCommitted'],
 ];
-const HARMLESS_CHANGES: readonly unknown[] = ['starting', 'started', 'restarted', 'resumed', 'exited'];
+const HARMLESS_CHANGES: readonly unknown[] = [
+  'starting',
+  'started',
+  'restarted',
+  'resumed',
+  'reconnected',
+  'exited',
+];
 
 /** Returns the name of a story, which must already be limited to the exported topics. */
 export function nameRun(story: Story | null): RunName {

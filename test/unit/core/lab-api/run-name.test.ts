@@ -12,3 +12,11 @@ test('names a run after the program that ended during its commit, not after its 
   const steps = (['stored', 'gaveUp', 'stored'] as const).map(toStep);
   expect(nameRun(createStory('sandbox', steps, false)).moment?.name).toBe('gaveUp');
 });
+
+test.each(['outlived', 'connection', 'messageLost', 'fault', 'sendFailed', 'process'] as const)(
+  'names a run after the fault %s, not after later writes, commits or aborts',
+  (fault) => {
+    const steps = (['stored', fault, 'aborted', 'stored', 'committed'] as const).map(toStep);
+    expect(nameRun(createStory('sandbox', steps, false)).moment?.name).toBe(fault);
+  },
+);
