@@ -218,8 +218,9 @@ async function saveRun(
   if (savedRuns === undefined) return true;
   const lock = lockDirectory(platform.disk, directory);
   try {
-    if (onKept) for (const notice of await savedRuns.keepWork(searches, signal)) onKept(notice);
-    return await savedRuns.save(signal);
+    const kept = onKept ? await savedRuns.keepWork(searches, signal) : [];
+    for (const notice of kept) onKept?.(notice);
+    return await savedRuns.save(signal, kept);
   } finally {
     lock.release();
   }

@@ -79,6 +79,8 @@ const json = unknown() as unknown as GenericSchema<unknown, Json>;
 export const snapshotContract = {
   /** Lists the saved runs of the sandbox and the demo. `snapshots.open` opens one. */
   'snapshots.listSavedRuns': query(null_()).returns<SavedRunsView>(),
+  /** Changes the title of a saved run, which its exports start with. An empty title restores the default name. */
+  'snapshots.renameSavedRun': command(object({ path, title: STORY_TEXT.title })).returns<null>(),
   /** Closes and deletes a saved run. The caller must have obtained confirmation. */
   'snapshots.deleteSavedRun': command(object({ path })).returns<null>(),
   /** Returns every topic of which an export can hold data, including the deleted ones, in order of their names. */
@@ -95,6 +97,9 @@ export const snapshotContract = {
   'snapshots.listNoteTopics': query(null_()).returns<readonly NoteTopic[]>(),
   /** Stores a draft durably, in place of the one with its key. */
   'snapshots.saveDraft': command(DRAFT).returns<null>(),
+  /** Returns the drafts with notes that no export, saved run or lab has, each with only those notes. */
+  'snapshots.listLeftovers': query(null_()).returns<readonly Draft[]>(),
+  /** Deletes a draft that `snapshots.listLeftovers` returns, and ignores any other. */
   'snapshots.deleteDraft': command(object({ key: DRAFT.entries.key })).returns<null>(),
   /** Returns the name, contents and checks of a planned snapshot without writing it. */
   'snapshots.plan': query(

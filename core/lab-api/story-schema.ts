@@ -27,6 +27,7 @@ import {
   FIGURE_NAMES_MAX,
   type FigureSpec,
   ROW_STATES,
+  RUN_ORIGINS,
   STORY_LIMITS,
   STORY_SUBJECTS,
   type Story,
@@ -130,7 +131,7 @@ export const STORY_TEXT = {
   notes: list(
     metadata(
       v.union([
-        v.object({ text, seq: position }),
+        v.object({ text, seq: position, isStepLost: v.optional(v.boolean()) }),
         v.object({
           text,
           topic: name,
@@ -164,6 +165,9 @@ export const RECORDED_RUN = struct({
   description: optional(STORY_TEXT.description),
 });
 
+/** The schema of `RunOrigin`. */
+export const RUN_ORIGIN = v.object({ kind: v.picklist(RUN_ORIGINS), title, change: title });
+
 const story: Field<Story> = struct({
   ...STORY_TEXT,
   subject: oneOf(...STORY_SUBJECTS),
@@ -171,6 +175,7 @@ const story: Field<Story> = struct({
   isPartial: flag,
   hasDefaultTitle: optional(flag),
   recipes: optional(list(RECORDED_RUN, STORY_LIMITS.steps)),
+  origin: optional(metadata(RUN_ORIGIN)),
 });
 
 /** The schema of `Story`. Redaction omits a result step, because its text quotes records. */

@@ -489,6 +489,11 @@ export class Lab implements LabContext {
     return getClusterDirectory(disk, this.directory, count === 1 ? 3 : 1);
   }
 
+  /** The lab of the embedded broker, which is this one unless it runs on a remote cluster. */
+  get local(): Lab {
+    return this.#local ?? this;
+  }
+
   get isStopped(): boolean {
     return this.#stopped !== undefined;
   }

@@ -77,6 +77,8 @@
       <p>
         {#if 'offset' in note}
           <b>{t('page.record', { partition: partitionName(note), offset: note.offset })}:</b>
+        {:else if note.isStepLost}
+          <b>{t('replay.lostStep')}:</b>
         {/if}
         <span>{note.text}</span>
       </p>

@@ -102,8 +102,11 @@ test('runs a saved run again with a changed setting and without a client, and th
   await banner.getByRole('button', { name: 'Return to my lab' }).click();
   await Promise.all([page.waitForEvent('load'), ui.button('Return').click()]);
   await page.getByRole('button', { name: /^Source / }).click();
-  const saved = page.getByRole('menuitem', { name: new RegExp(`^${title}`) });
-  await expect(saved).toHaveText([/temporary lab/, /temporary lab/, /^(?!.*temporary lab)/s]);
+  await expect(page.getByRole('group', { name: /^Saved runs/ }).locator('b[title]')).toHaveText([
+    `Rehearsal with transactional.id=till-2 (B): ${title}`,
+    `Variant with transactional.id=till-2 (B): ${title}`,
+    title,
+  ]);
 });
 
 test('names what it does not repeat, and runs the rest', async ({ page, lab }) => {

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, readFileSync, rmdirSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmdirSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { getBuiltPath } from '#core/host/entries.ts';
@@ -199,4 +199,42 @@ test('keeps the results of a running search when it is ended, and reports where 
   await lab.launch();
   await new LabPage(page).open(lab.url);
   await expect(page.getByText(`The results of your last fault search are in ${path}.`)).toBeVisible();
+});
+
+test('renames a killed run with the keyboard, and offers none of its notes for deletion', async ({
+  page,
+  lab,
+}) => {
+  const [ui, dialog] = [new LabPage(page), new ExportDialog(page)];
+  const name = '<i>결제</i> {retry} & "kill"';
+  await lab.user.killAndRestart(await lab.user.startProducer());
+  await ui.open(lab.url);
+  await ui.goTo('Sandbox');
+  await ui.button('Add a note at this position').click();
+  await page.getByRole('dialog').getByRole('textbox').fill('The restart aborts it');
+  await expect.poll(() => existsSync(`${lab.dataDirectory}/fencepost-run-1.unfinished.fence`)).toBe(true);
+  lab.process.kill('SIGKILL');
+  await lab.quit();
+  await lab.launch();
+  await ui.open(lab.url);
+  await dialog.openSavedRun('Producer A restarted');
+  await dialog.close();
+
+  await page.keyboard.press('s');
+  await page.getByRole('menuitem', { name: /^Run again: Producer A restarted/ }).focus();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('textbox', { name: 'Name' })).toBeFocused();
+  await expectNoViolations(page, 'rename');
+  await page.keyboard.insertText(name);
+  await page.keyboard.press('Enter');
+  await expect(new SourceMenu(page).selected(name)).toBeFocused();
+  await expect(page.getByRole('main')).toContainText(name);
+  await dialog.openExpanded();
+  await expect(dialog.root.getByLabel('Title')).toHaveValue(name);
+  await expect(dialog.root.getByRole('region', { name: 'Notes' }).getByRole('textbox')).toHaveValue(
+    'The restart aborts it',
+  );
+  await dialog.download();
+  await expect(dialog.root.getByText('never exported')).toBeHidden();
 });

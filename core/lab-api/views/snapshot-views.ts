@@ -8,7 +8,7 @@ import type { Json } from '#core/events/events.ts';
 import type { MissingReason } from '../experiment/experiment.ts';
 import type { RecordedRun } from '../recorded-run.ts';
 import type { RunName } from '../run-name.ts';
-import type { Note, StoryText } from './story-views.ts';
+import type { Note, RunOrigin, StoryText } from './story-views.ts';
 
 /**
  * The contents to include in a snapshot. Logs are included in full, because a record's status depends on earlier
@@ -347,6 +347,8 @@ export type SavedRunView = {
   readonly path: string;
   readonly sizeBytes: number;
   readonly name: RunName;
+  /** Set if it ran an experiment again. */
+  readonly origin?: RunOrigin | undefined;
   readonly savedAtMs: number;
   /** The run's topics, beginning with the topics that its steps draw. */
   readonly topics: NameSample;
@@ -356,7 +358,7 @@ export type SavedRunView = {
   readonly hasText: boolean;
   /** True if the file cannot be read, in which case its name and topics are empty. */
   readonly isCorrupt: boolean;
-  /** True if it continued a log snapshot or ran an experiment again. It can then have the title of its original. */
+  /** True if it continued a log snapshot or ran an experiment again. */
   readonly isFromTemporaryLab?: boolean;
 };
 

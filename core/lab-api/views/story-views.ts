@@ -182,8 +182,11 @@ export type RecordPin = TopicSpan & {
   readonly offset: number;
 };
 
-/** An author's remark, pinned to a position or to a record. */
-export type Note = { readonly text: string } & ({ readonly seq: number } | RecordPin);
+/** The position or record to which a note is pinned. If a saved run lacks the position, the note is on its next step, or else on its last. */
+export type NotePin = { readonly seq: number; readonly isStepLost?: boolean | undefined } | RecordPin;
+
+/** An author's remark. */
+export type Note = { readonly text: string } & NotePin;
 
 /** The parts of a story that its author writes. Each may be empty. */
 export type StoryText = {
@@ -208,6 +211,18 @@ export type NoteTopic = TopicSpan & {
   readonly isOfDemo: boolean;
 };
 
+/** The ways to run an experiment again: as it was, without some of its steps, or with a changed setting. */
+export const RUN_ORIGINS = ['rehearsal', 'corrected', 'variant'] as const;
+
+/** How a run that was played again relates to its original. */
+export type RunOrigin = {
+  readonly kind: (typeof RUN_ORIGINS)[number];
+  /** The title that it inherited, which may be empty. */
+  readonly title: string;
+  /** Its changes in no particular language, such as "acks=1 (A)". Empty if it has none. */
+  readonly change: string;
+};
+
 /** A narrated walk through a source's history. */
 export type Story = StoryText & {
   readonly subject: StorySubject;
@@ -219,6 +234,8 @@ export type Story = StoryText & {
   readonly hasDefaultTitle?: boolean | undefined;
   /** Oldest first. */
   readonly recipes?: readonly RecordedRun[] | undefined;
+  /** Only a saved run has it, because a change can name a client that an export leaves out. */
+  readonly origin?: RunOrigin | undefined;
 };
 
 type ScenePanels<View> = {
@@ -300,6 +317,11 @@ export function toRunDraftKey(visitKey: string, { id, sinceSeq }: RecordedRun): 
 /** Returns the key of a log snapshot's draft, which is the same wherever the file is. */
 export function toArchiveDraftKey(createdAtMs: number, sizeBytes: number): string {
   return `${createdAtMs} ${sizeBytes}`;
+}
+
+/** Returns a key that is equal for two notes with the same pin. */
+export function getPinKey(pin: NotePin): string {
+  return 'seq' in pin ? String(pin.seq) : `${pin.topic}-${pin.partition}@${pin.offset} ${pin.endSeq}`;
 }
 
 /** Returns true if the author has written anything, also for one of the recipes. */

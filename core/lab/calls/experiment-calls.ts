@@ -2,6 +2,7 @@ import { Task } from '#core/base/task.ts';
 import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import type { StoryText } from '#core/lab-api/views/story-views.ts';
 import { planRerun, readExperiment } from '../experiment/plan-rerun.ts';
+import { describeOrigin } from '../experiment/run-origin.ts';
 import { readRunText } from '../export/drafts.ts';
 import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -25,13 +26,18 @@ export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'
       const restart = requireRestart(lab);
       const task = new Task({ ...control, clock: lab.clock });
       const { notes, ...view } = await describeOriginal(lab, id, task);
-      const rerun = await planRerun(
+      const source = await lab.getSource({ source: id });
+      const plan = await planRerun(
         lab,
-        await lab.getSource({ source: id }),
+        source,
         { ...options, title: view.title, notes },
         task,
         control?.signal,
       );
+      const rerun = {
+        ...plan,
+        origin: describeOrigin(plan, await readExperiment(source, task), options.unticked),
+      };
       await restart({ ...lab.createClusterDirectory(), clients: [], notes: [], view, rerun }, discardsRun);
     },
     'experiments.describe': toView,

@@ -5,6 +5,7 @@ import { type StoryText, toArchiveDraftKey } from '#core/lab-api/views/story-vie
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { addLists } from '../clients/add-lists.ts';
 import { deleteDraft, joinStepNotes, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
+import { listLeftovers } from '../export/leftover-notes.ts';
 import { listExportTopics } from '../export/list-topics.ts';
 import { findRunScope } from '../export/run-scope.ts';
 import { toSnapshotError } from '../export/snapshot-error.ts';
@@ -23,6 +24,7 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
     'snapshots.listSavedRuns': () => lab.savedRuns?.list() ?? { runs: [], lastVisit: null, notices: [] },
+    'snapshots.renameSavedRun': ({ path, title }) => lab.savedRuns?.rename(path, title),
     'snapshots.deleteSavedRun': ({ path }) => lab.savedRuns?.remove(path),
     'snapshots.listTopics': async ({ source }, control) =>
       listExportTopics(
@@ -44,7 +46,10 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
       saveDraft(lab, draft);
       lab.savedRuns?.saveText();
     },
-    'snapshots.deleteDraft': ({ key }) => deleteDraft(lab.state, key),
+    'snapshots.listLeftovers': () => listLeftovers(lab),
+    'snapshots.deleteDraft': async ({ key }) => {
+      if ((await listLeftovers(lab)).some((draft) => draft.key === key)) deleteDraft(lab.state, key);
+    },
     'snapshots.plan': ({ source, run, notes, ...selection }) =>
       getService().plan(selection, { source, run, story: notes && { notes } }),
     'snapshots.listNames': ({ source, run, ...selection }, control) =>

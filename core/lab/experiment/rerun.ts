@@ -3,7 +3,7 @@ import type { Message } from '#core/base/message.ts';
 import type { Changes, Experiment } from '#core/lab-api/experiment/experiment.ts';
 import type { ChangeList, PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
-import type { StoryStep } from '#core/lab-api/views/story-views.ts';
+import type { RunOrigin, StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { ResultSlide } from './result/result-slide.ts';
 import type { Script } from './script.ts';
 
@@ -61,6 +61,8 @@ export interface RerunPlan extends Script {
   readonly notes: readonly StepNote[];
   /** True if the recording is that of the original run itself. */
   readonly isOriginal: boolean;
+  /** Names its saved run. */
+  readonly origin?: RunOrigin;
   /** Set if the recording is that of a changed run. */
   readonly comparison?: Pick<Replayed, 'numbers'> & {
     readonly base: Script;

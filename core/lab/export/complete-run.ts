@@ -5,7 +5,13 @@ import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
 import type { History } from '#core/history/history.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
 import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
-import { createStory, STORY_LIMITS, type Story } from '#core/lab-api/views/story-views.ts';
+import {
+  createStory,
+  getPinKey,
+  type Note,
+  STORY_LIMITS,
+  type Story,
+} from '#core/lab-api/views/story-views.ts';
 import { toDeletedKey } from '#core/snapshot/scope/topic-choice.ts';
 import { isCoordinatorTopic } from '#core/snapshot/source/log-snapshot.ts';
 import type { LabContext } from '../runs/lab-context.ts';
@@ -22,8 +28,6 @@ type CompletingLab = LabContext & SnapshotServiceContext;
 
 interface CompletionOptions extends RunTarget {
   readonly signal: AbortSignal;
-  /** True if the run had steps after its last save. */
-  readonly hasLostSteps: boolean;
 }
 
 /**
@@ -35,17 +39,14 @@ export function completeRun(
   lab: CompletingLab,
   host: SnapshotPlatform,
   { kind, steps, text, editedAtMs }: UnfinishedRun,
-  { signal, hasLostSteps, ...target }: CompletionOptions,
+  { signal, ...target }: CompletionOptions,
 ): Promise<readonly string[]> {
   const task = new Task({ clock: lab.clock, signal });
   const write = async (saved?: Source, { createdAtMs = editedAtMs, hasLogs = false } = {}) => {
     const live = await lab.getSource({});
     const history = (await saved?.readRecording())?.history;
     const stored = (await saved?.readStory(task)) ?? createStory('sandbox', []);
-    const story = {
-      ...stored,
-      ...fitText(text ?? stored, stored, hasLostSteps ? (history?.last ?? 0) : Infinity),
-    };
+    const story = { ...stored, ...fitText(text ?? stored, stored) };
     const addsLogs = kind === 'run' && !hasLogs;
     const topics = listTopicVersions(lab).filter(
       ({ id, name, isOfDemo }) =>
@@ -143,12 +144,11 @@ function listLaterDeletions(
     );
 }
 
-/**
- * Adds the text of each recipe without a saved step to that of the whole run. A note on a lost step is left out, because it would be
- * shown on another step. It stays among the unexported notes.
- */
-function fitText({ recipes = [], notes, ...own }: RunText, stored: Story, lastSeq: number): RunText {
-  const storedSeqs = new Set(stored.notes.flatMap((note) => ('seq' in note ? note.seq : [])));
+/** Adds the text of each recipe without a saved step to that of the whole run, and marks the notes that follow the last saved step. */
+function fitText({ recipes = [], notes, origin, ...own }: RunText, stored: Story): RunText {
+  const savedPins = new Set(stored.notes.map(getPinKey));
+  const isLost = (note: Note) =>
+    'seq' in note && note.seq > (stored.steps.at(-1)?.seq ?? -1) && !savedPins.has(getPinKey(note));
   const shown = new Set(stored.steps.map((step) => findStepRecipe(step, recipes)));
   const texts = [own, ...recipes.filter((recipe) => !shown.has(recipe))];
   const join = (field: 'title' | 'description', separator: string) =>
@@ -156,7 +156,8 @@ function fitText({ recipes = [], notes, ...own }: RunText, stored: Story, lastSe
   return {
     title: join('title', ' · ').slice(0, STORY_LIMITS.title),
     description: join('description', '\n\n').slice(0, STORY_LIMITS.text),
-    notes: notes.filter((note) => !('seq' in note) || note.seq <= lastSeq || storedSeqs.has(note.seq)),
+    notes: notes.map((note) => (isLost(note) ? { ...note, isStepLost: true } : note)),
     recipes: recipes.filter((recipe) => shown.has(recipe)),
+    origin: origin ?? stored.origin,
   };
 }

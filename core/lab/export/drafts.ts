@@ -16,7 +16,6 @@ import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import type { SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
 import {
   type Draft,
-  hasText,
   hasUnexportedNotes,
   listTopicNotes,
   type Note,
@@ -37,11 +36,12 @@ import { createDemoRunFinder } from '../views/story/noted-moment.ts';
 import { listTopicLifetimes } from './topic-lifetimes.ts';
 
 const STATE_KEY = 'drafts';
-/** Older drafts are deleted, unless they have unexported notes, belong to the current visit, or belong to a log snapshot and have text. */
+/** Older drafts are deleted, unless they have unexported notes, belong to the current visit, or belong to a log snapshot. */
 export const RECENT_DRAFTS_MAX = 20;
 /** The notes on records are kept for longer, because the records may still exist in the cluster of either broker count. */
 const TOPIC_DRAFTS_MAX = 200;
-const TOPIC_KEY_PREFIX = 'topic ';
+/** Precedes the topic ID in the key of a topic's draft. */
+export const TOPIC_KEY_PREFIX = 'topic ';
 /** Matches `toArchiveDraftKey`. Such a draft is kept, because it can be the title of a saved run. */
 const ARCHIVE_KEY = /^[\d.]+ \d+$/;
 
@@ -66,7 +66,7 @@ export function listDrafts(state: StateStore): readonly Draft[] {
 }
 
 /** The text of a saved run. The sandbox's also has the title and the description of each recipe. */
-export type RunText = StoryText & Pick<Story, 'recipes'>;
+export type RunText = StoryText & Pick<Story, 'recipes' | 'origin'>;
 
 /** Returns the text of the sandbox's run or of the demo's current run. */
 export function readRunText(
@@ -81,9 +81,15 @@ export function readRunText(
   const topics = listNoteTopics(lab).filter(
     (each) => each.isOfDemo === isDemo || isInternalTopic(each.topic),
   );
-  const findDemoRun = createDemoRunFinder(listHistories(lab), runStarts);
+  const histories = listHistories(lab);
+  const findDemoRun = createDemoRunFinder(histories, runStarts);
+  // The events around the notes are kept only up to a limit.
+  const isEvicted = (seq: number) =>
+    seq < lab.history.first && !histories.some(({ first, last }) => first <= seq && seq <= last);
   const notes = [
-    ...listPositionNotes(lab, drafts).filter(({ seq }) => findDemoRun(seq) === run?.sinceSeq),
+    ...listPositionNotes(lab, drafts)
+      .filter(({ seq }) => findDemoRun(seq) === run?.sinceSeq)
+      .map((note) => (isEvicted(note.seq) ? { ...note, isStepLost: true } : note)),
     ...topics.flatMap((topic) => listTopicNotes(drafts, topic)),
   ];
   return {
@@ -100,9 +106,25 @@ export function listTitledRecipes(lab: LabContext, drafts: readonly Draft[]): re
 
 /** Returns the title and the description of a run, or by default of the visit. */
 function readTitle(lab: LabContext, drafts: readonly Draft[], run: RecordedRun | undefined) {
-  const key = run ? toRunDraftKey(getVisitKey(lab), run) : getVisitKey(lab);
+  const key = getTitleKey(lab, run);
   const { title = '', description = '' } = drafts.find((draft) => draft.key === key) ?? {};
   return { title: title.trim(), description };
+}
+
+/** Returns the key of the draft with the title of a run, or by default of the visit. */
+export function getTitleKey(lab: LabContext, run: RecordedRun | undefined): string {
+  return run ? toRunDraftKey(getVisitKey(lab), run) : getVisitKey(lab);
+}
+
+/**
+ * Changes the title of a draft, and keeps its other text.
+ * @param original The text of a file, from which its draft starts. The draft then counts as exported.
+ * @throws The disk's error.
+ */
+export function setTitle(lab: LabContext, key: string, title: string, original?: StoryText | null): void {
+  const { description = '', notes = [] } = original ?? {};
+  const draft = listDrafts(lab.state).find((each) => each.key === key);
+  saveDraft(lab, { key, description, notes, editedAtMs: 0, isExported: true, ...draft, title });
 }
 
 /** Returns the notes on the positions of the lab's current history. */
@@ -129,7 +151,7 @@ export function saveDraft(lab: LabContext, draft: Draft): void {
         index < (each.key.startsWith(TOPIC_KEY_PREFIX) ? TOPIC_DRAFTS_MAX : RECENT_DRAFTS_MAX) ||
         hasUnexportedNotes(each) ||
         each.key.startsWith(getVisitKey(lab)) ||
-        (ARCHIVE_KEY.test(each.key) && hasText(each)),
+        ARCHIVE_KEY.test(each.key),
     ),
   );
 }

@@ -6,15 +6,16 @@ import { NewerRevisionError } from '#core/base/stored-format.ts';
 import { Task } from '#core/base/task.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { DEMO_ENDINGS, listDrawnTopics, nameRun } from '#core/lab-api/run-name.ts';
-import { MOMENT_TEXT, RECORDED_RUN, STORY_TEXT } from '#core/lab-api/story-schema.ts';
+import { MOMENT_TEXT, RECORDED_RUN, RUN_ORIGIN, STORY_TEXT } from '#core/lab-api/story-schema.ts';
 import { type NameSample, SAVED_BYTES_MAX, type SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
-import { hasText, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import { getPinKey, hasText, type Note, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import { crc32c } from '#core/protocol/records/checksum.ts';
 import { describeArchive } from '#core/snapshot/archive/read-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { readPrefix, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { StateStore } from '../state-store.ts';
-import { listDrafts, type RunText } from './drafts.ts';
+import { listDrafts, type RunText, setTitle } from './drafts.ts';
 import type { SnapshotPlatform } from './export-source.ts';
 import type { SnapshotServiceContext } from './snapshot-service.ts';
 
@@ -24,7 +25,13 @@ const RUN_FILE = /^fencepost-(run|demo|copy)-(\d{1,9})(?:-[a-z]+)?\.fence(?:\.co
 const UNFINISHED_FILE = /^(fencepost-(run|demo|copy)-\d{1,9})\.unfinished\.(?:fence|json)$/;
 /** The files that a kill can leave half written. */
 const TEMPORARY_FILE = /^fencepost-[\w.-]+\.(?:fence|json|zip)\.tmp$/;
-const RUN_TEXT = v.object({ ...STORY_TEXT, recipes: v.optional(v.array(RECORDED_RUN)) });
+/** Exists while a run in progress is at risk (see `CurrentRun`). It is empty, so that it can also be created on a full disk. */
+const UNSAVED_FILE = 'fencepost-run.unsaved';
+const RUN_TEXT = v.object({
+  ...STORY_TEXT,
+  recipes: v.optional(v.array(RECORDED_RUN)),
+  origin: v.optional(RUN_ORIGIN),
+});
 const TEXT_KEY = 'text';
 const CACHE_FILE = 'fencepost-runs';
 const CACHE_KEY = 'summaries';
@@ -43,17 +50,20 @@ const SUMMARY = v.object({
     recipeTitles: v.optional(v.array(v.string())),
     moment: v.nullable(v.object(MOMENT_TEXT)),
   }),
+  origin: v.optional(RUN_ORIGIN),
   savedAtMs: v.number(),
   topics: NAME_SAMPLE,
   omittedLogs: NAME_SAMPLE,
   hasText: v.boolean(),
   isCorrupt: v.boolean(),
+  /** See `digestNote`. A summary without it is from an earlier version, and is not used. */
+  noteDigests: v.optional(v.array(v.string())),
 });
 /** The schema of `SavedRunView`. */
 export const SAVED_RUN = v.object({ ...SUMMARY.entries, path: v.string(), sizeBytes: v.number() });
 
 type Contents = Awaited<ReturnType<typeof describeArchive>>;
-type Summary = Omit<SavedRunView, 'path' | 'sizeBytes'>;
+type Summary = Omit<SavedRunView, 'path' | 'sizeBytes'> & Pick<v.InferOutput<typeof SUMMARY>, 'noteDigests'>;
 
 /** The path to export a file to, and the receiver of its contents if it is a log snapshot. */
 export interface RunTarget {
@@ -75,6 +85,11 @@ export interface UnfinishedRun {
 /** Returns the path of a run's background save. */
 export function toUnfinishedPath(path: string, extension: 'fence' | 'json' = 'fence'): string {
   return path.replace(/\.fence$/, `.unfinished.${extension}`);
+}
+
+/** Returns a short text that identifies a note by its words. Its pin can differ between a draft and a file. */
+export function digestNote({ text }: Note): string {
+  return `${text.length} ${crc32c(Buffer.from(text))}`;
 }
 
 /** Returns the first distinct names, and the number of the others. */
@@ -111,27 +126,29 @@ export class RunFiles {
   }
 
   /** Returns the runs, latest first. A title that the user has since given to an opened run replaces its own. */
-  async list(signal?: AbortSignal): Promise<readonly SavedRunView[]> {
+  async list(signal?: AbortSignal): Promise<readonly (SavedRunView & Summary)[]> {
     const { platform, state } = this.#lab;
     const cached = this.#readCache();
     const summaries: Record<string, Summary> = {};
     const drafts = listDrafts(state);
     const task = new Task({ clock: platform.clock, signal });
-    const runs: SavedRunView[] = [];
+    const runs: (SavedRunView & Summary)[] = [];
     for (const { key, kind, path, sizeBytes, modifiedMs } of this.listFiles()) {
       const known = cached[key];
-      // A file that could not be read is tried again, because a virus scanner may only have locked it. Version 0.7.0 omits the titles.
+      // A file that could not be read is tried again, because a virus scanner may only have locked it.
       const summary =
-        known?.isCorrupt === false && known.name.recipeTitles
-          ? known
-          : await this.#read(path, modifiedMs, task);
+        known?.isCorrupt === false && known.noteDigests ? known : await this.#read(path, modifiedMs, task);
       summaries[key] = summary;
       const run = { ...summary, path, sizeBytes, ...(kind === 'copy' && { isFromTemporaryLab: true }) };
       if (summary.isCorrupt && known === undefined) this.#onCorrupt(run);
       const draft = drafts.find((each) => each.key === toArchiveDraftKey(summary.savedAtMs, sizeBytes));
       runs.push(
-        draft && hasText(draft)
-          ? { ...run, name: { ...run.name, title: draft.title.trim() }, hasText: true }
+        draft
+          ? {
+              ...run,
+              name: { ...run.name, title: draft.title.trim() },
+              hasText: run.hasText || hasText(draft),
+            }
           : run,
       );
     }
@@ -191,12 +208,12 @@ export class RunFiles {
     }));
   }
 
-  /** Stores the latest text of an unfinished run, and returns true if it has changed. @throws The disk's error. */
+  /** Stores the latest text of an unfinished run, and returns true if it has a new note. @throws The disk's error. */
   writeText(path: string, text: RunText): boolean {
     const store = this.#openText(path);
-    const isChanged = JSON.stringify(text) !== JSON.stringify(store.read(TEXT_KEY, v.unknown()));
-    if (isChanged) store.write(TEXT_KEY, text);
-    return isChanged;
+    const pins = new Set(store.read(TEXT_KEY, RUN_TEXT)?.notes.map(getPinKey));
+    if (JSON.stringify(text) !== JSON.stringify(store.peek(TEXT_KEY))) store.write(TEXT_KEY, text);
+    return text.notes.some((note) => !pins.has(getPinKey(note)));
   }
 
   #openText(path: string): StateStore {
@@ -206,6 +223,20 @@ export class RunFiles {
       path.slice(0, path.lastIndexOf('/')),
       name.slice(0, -'.json'.length),
     );
+  }
+
+  /** Stores whether a kill would cost steps, so that the next launch can report that. */
+  setUnsaved(isUnsaved: boolean): void {
+    const { disk } = this.#lab.platform;
+    const path = `${this.directories[0]}/${UNSAVED_FILE}`;
+    ignoreDiskError(() => (isUnsaved ? disk.open(path, 'write').close() : disk.remove(path)));
+  }
+
+  /** Returns the directories whose last lab ended with steps that were not saved. It reports each loss once. */
+  takeUnsaved(): readonly string[] {
+    const markers = this.#listEntries().filter(({ name }) => name === UNSAVED_FILE);
+    for (const { path } of markers) ignoreDiskError(() => this.#lab.platform.disk.remove(path));
+    return markers.map(({ directory }) => directory);
   }
 
   /** Deletes the background save and the stored text of a run. */
@@ -274,6 +305,14 @@ export class RunFiles {
     }
   }
 
+  /** Gives a run a title in its draft, so its file stays as it is. @throws If the file cannot be read, or the disk's error. */
+  async rename(path: string, title: string): Promise<void> {
+    const { disk, clock } = this.#lab.platform;
+    const { codecs } = this.#host;
+    const { manifest, story } = await describeArchive({ disk, codecs, path, task: new Task({ clock }) });
+    setTitle(this.#lab, toArchiveDraftKey(manifest.createdAtMs, disk.stat(path)?.size ?? 0), title, story);
+  }
+
   /** Closes and deletes a run. @throws The disk's error. */
   remove(path: string): void {
     const { opened, platform } = this.#lab;
@@ -311,13 +350,8 @@ export class RunFiles {
       const unread = summarize(undefined, modifiedMs);
       if (error instanceof InvalidSnapshotError || isDiskError(error)) return unread;
       if (!(error instanceof NewerRevisionError)) throw error;
-      // It may hold the user's text, so it is never deleted for space. Without `recipeTitles`, its cached summary is not used.
-      return {
-        ...unread,
-        name: { ...unread.name, recipeTitles: undefined },
-        isCorrupt: false,
-        hasText: true,
-      };
+      // It may hold the user's text, so it is never deleted for space. Without `noteDigests`, its cached summary is not used.
+      return { ...unread, noteDigests: undefined, isCorrupt: false, hasText: true };
     }
   }
 }
@@ -327,6 +361,7 @@ function summarize(read: Contents | undefined, modifiedMs: number): Summary {
   const { partitions = [], checks = [], createdAtMs = modifiedMs } = read?.manifest ?? {};
   return {
     name: nameRun(story),
+    ...(story?.origin && { origin: story.origin }),
     savedAtMs: createdAtMs,
     topics: toNameSample([
       ...(story?.steps.flatMap(listDrawnTopics) ?? []),
@@ -337,5 +372,6 @@ function summarize(read: Contents | undefined, modifiedMs: number): Summary {
     ),
     hasText: story !== null && hasText(story),
     isCorrupt: read === undefined,
+    noteDigests: story?.notes.map(digestNote) ?? [],
   };
 }

@@ -8,16 +8,8 @@ import { SerialQueue } from '#core/base/serial-queue.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import {
-  type KeptWorkNotice,
-  type SavedRunKind,
-  type SavedRunNotice,
-  type SavedRunsView,
-  SELECTION_WITH_DELETED,
-} from '#core/lab-api/views/snapshot-views.ts';
+import type { KeptWorkNotice, SavedRunNotice, SavedRunsView } from '#core/lab-api/views/snapshot-views.ts';
 import { hasText } from '#core/lab-api/views/story-views.ts';
-import type { Demo } from '../runs/demo/demo.ts';
-import type { LabContext } from '../runs/lab-context.ts';
 import type { SearchService } from '../runs/verify/search-service.ts';
 import { trackExternalTopics } from '../sandbox/created-topics.ts';
 import { listOversizedTopics } from '../sandbox/disk-limits.ts';
@@ -27,7 +19,8 @@ import { StateStore } from '../state-store.ts';
 import { getHeadlines, listMoments } from '../views/moments/list-moments.ts';
 import { BackgroundSaver } from './background-saver.ts';
 import { completeRun } from './complete-run.ts';
-import { readRunText } from './drafts.ts';
+import { CurrentRun, type SavingLab } from './current-run.ts';
+import { getTitleKey, setTitle } from './drafts.ts';
 import type { SnapshotPlatform } from './export-source.ts';
 import {
   NAME_SAMPLE,
@@ -38,12 +31,9 @@ import {
   toUnfinishedPath,
   type UnfinishedRun,
 } from './run-files.ts';
-import { readRunVersion } from './run-version.ts';
 import { toSnapshotError } from './snapshot-error.ts';
-import { SnapshotService, type SnapshotServiceContext } from './snapshot-service.ts';
+import { SnapshotService } from './snapshot-service.ts';
 
-/** Exists while a run has steps that are not saved. It is empty, so that it can also be created on a full disk. */
-const UNSAVED_FILE = 'fencepost-run.unsaved';
 /** The file that the last visit saved, and the versions of the topics in it. The name is empty if that run is lost or was reset. */
 const LAST_VISIT = v.object({ name: v.string(), versions: v.array(v.string()) });
 /** The notices that no window has received yet. */
@@ -57,10 +47,6 @@ const NOTICES = v.array(
   ]),
 );
 
-const RUN_KINDS = ['sandbox', 'demo'] as const;
-
-type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
-
 /**
  * Saves each run of the demo, and the rest of each used visit, as a log snapshot. A visit lasts from a launch
  * or a reset until the lab is stopped or emptied. The logs alone are not enough: a rejected write is in no
@@ -71,12 +57,10 @@ type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
  * `saveDemo` before it replaces its run. `Lab.empty` calls `beginRun`, which starts a new, unused visit.
  *
  * Until then a run is unfinished, and is not listed. Its steps are saved in the background, and its text at
- * every edit. If the lab is killed, the next one makes a saved run of both (see `completeRun`). It reports a
- * loss only if it also finds the marker file, which exists from a step until that step is saved.
+ * every edit. If the lab is killed, the next one makes a saved run of both (see `completeRun`).
  *
  * Saving, listing and the deletion of excess runs share one queue, so they never overlap. A background save
- * gives way to any other save. A run keeps the path of its first save, so saving it again replaces its file,
- * or writes nothing if the run has not changed.
+ * gives way to any other save.
  * The stored reference to the last visit's file is cleared as soon as the current visit is used, because that
  * file no longer describes the logs. It is set again only after the visit has been saved or completed.
  */
@@ -96,19 +80,11 @@ export class SavedRuns {
   readonly #completing = new AbortController();
   /** The runs that earlier labs left unfinished, and that this one has not completed yet. */
   #unfinished: readonly UnfinishedRun[];
-  /** True if those runs had steps that were not saved. */
-  readonly #hasLostSteps: boolean = false;
   readonly #launchVersions: ReadonlySet<string>;
-  /** The files of the runs in progress. */
-  readonly #paths = new Map<SavedRunKind, string>();
-  /** For each kind of run, the version that was last written whole, and the state of its file at that time. */
-  readonly #written = new Map<SavedRunKind, { readonly version: string; readonly file: string }>();
+  readonly #sandbox: CurrentRun;
+  readonly #demo: CurrentRun;
+  readonly #runs: readonly CurrentRun[];
   #notices: SavedRunNotice[];
-  #isUsed = false;
-  #hasUnsavedSteps = false;
-  #isCopyKept = false;
-  /** False while a copy has only the text of its sender. */
-  #isTextEdited = false;
   /** The position of the latest step that has been noticed. */
   #stepSeq: number | undefined;
   /** The `sinceSeq` of the demo's run whose failed save has been reported. */
@@ -132,12 +108,13 @@ export class SavedRuns {
     this.#launchVersions = new Set(listTopicVersions(lab).map(({ version }) => version));
     this.#notices = lab.state.read(NOTICES_KEY, NOTICES) ?? [];
     this.externalTopicIds = trackExternalTopics(lab, this.#clusterState, scope);
-    for (const marker of this.files.directories.map((each) => `${each}/${UNSAVED_FILE}`)) {
-      if (!disk.exists(marker)) continue;
-      this.#hasLostSteps = true;
+    const storeRisk = () => this.files.setUnsaved(this.#runs.some(({ isAtRisk }) => isAtRisk));
+    this.#sandbox = new CurrentRun('sandbox', { lab, host, files: this.files }, storeRisk);
+    this.#demo = new CurrentRun('demo', { lab, host, files: this.files }, storeRisk);
+    this.#runs = [this.#sandbox, this.#demo];
+    for (const each of this.files.takeUnsaved()) {
       this.#notify({ kind: 'notSaved' });
-      if (marker === this.#marker) this.#setLastVisit('', []);
-      ignoreDiskError(() => disk.remove(marker));
+      if (each === this.files.directories[0]) this.#setLastVisit('', []);
     }
     if (lab.copy === undefined) {
       const clients = restoreClients(lab, directory);
@@ -160,14 +137,15 @@ export class SavedRuns {
     const lab = this.#lab;
     let cancelCheck: Cancel | undefined;
     const unsubscribe = lab.bus.subscribe(({ type, data }) => {
-      if (this.#isUsed && this.#hasUnsavedSteps) return;
+      if (this.#sandbox.state === 'unsaved') return;
       // A program without a client.id is not narrated, but its requests are recorded.
-      if (type === 'frame.exchanged' && data.api === 'Produce' && !data.clientId) this.#markUsed();
+      if (type === 'frame.exchanged' && data.api === 'Produce' && !data.clientId)
+        this.#markUnsaved(this.#sandbox);
       cancelCheck ??= lab.clock.schedule(0, () => {
         cancelCheck = undefined;
         if (!this.#noticeStep()) return;
-        if (this.#checkUsed()) this.#markUnsaved();
-        else this.trackDemo();
+        if (this.#checkUsed()) this.#markUnsaved(this.#sandbox);
+        this.trackDemo();
       });
     });
     scope.add(() => {
@@ -201,12 +179,13 @@ export class SavedRuns {
     const { path, kind, steps, text } = run;
     if (steps !== undefined || (text && hasText(text))) {
       const versions = await this.files.write(path, signal, (target) =>
-        completeRun(this.#lab, this.#host, run, { ...target, signal, hasLostSteps: this.#hasLostSteps }),
+        completeRun(this.#lab, this.#host, run, { ...target, signal }),
       );
       const isLatest =
         this.files.listFiles(this.files.directories.slice(0, 1)).find((file) => file.kind === 'run')?.path ===
         path;
-      if (kind === 'run' && steps && isLatest && !this.#isUsed) this.#setLastVisit(baseName(path), versions);
+      if (kind === 'run' && steps && isLatest && !this.#sandbox.hasSteps)
+        this.#setLastVisit(baseName(path), versions);
     }
     this.files.removeUnfinished(path);
   }
@@ -220,26 +199,20 @@ export class SavedRuns {
     const lab = this.#lab;
     await this.#queue.whenSettled();
     signal.throwIfAborted();
-    const hadUnsavedSteps = this.#hasUnsavedSteps;
-    this.#hasUnsavedSteps = false;
-    this.#noticeStep();
-    try {
-      for (const run of RUN_KINDS) {
-        if (!this.#isWorthSaving(run)) continue;
+    this.#checkUsed();
+    if (this.#noticeStep()) for (const run of this.#runs) if (run.hasSteps) run.state = 'unsaved';
+    for (const run of this.#runs)
+      await run.track(async () => {
+        if (!this.#isWorthSaving(run)) return;
         const omitted =
-          run === 'sandbox' && !lab.copy
+          run === this.#sandbox && !lab.copy
             ? lab.history.cluster.listTopics().map(({ name }) => name)
-            : listOversizedTopics(lab, run);
-        this.files.writeText(this.#getPath(run), this.#readText(run));
+            : listOversizedTopics(lab, run.kind);
+        this.files.writeText(run.choosePath(), run.readText());
         // Both this and the start of the export read the whole history.
         await sleep(lab.clock, 0);
-        await this.#exportTo(toUnfinishedPath(this.#getPath(run)), run, omitted, signal);
-      }
-    } catch (error) {
-      this.#hasUnsavedSteps ||= hadUnsavedSteps;
-      throw error;
-    }
-    if (!this.#hasUnsavedSteps) this.#setUnsaved(false);
+        await run.exportTo(toUnfinishedPath(run.choosePath()), omitted, signal);
+      });
   }
 
   /** Postpones background saves until the result is called, because they would disturb a measurement. */
@@ -250,11 +223,11 @@ export class SavedRuns {
   /** Stores the text of the runs in progress, so that a kill cannot lose it. Call it after a draft has changed. @throws The disk's error. */
   saveText(): void {
     if (this.#lab.isStopped) return;
-    this.#isTextEdited = true;
-    for (const run of RUN_KINDS) {
-      if (!this.#paths.has(run) && !this.#isWorthSaving(run)) continue;
-      // A note can be on a position that the last save does not have.
-      if (this.files.writeText(this.#getPath(run), this.#readText(run))) this.#background.request();
+    for (const run of this.#runs) {
+      if (run.state === 'unused') run.state = 'annotated';
+      if (run.path === undefined && !this.#isWorthSaving(run)) continue;
+      // A new note needs its step in the file. Typing in that note stores only the text, however large the run is.
+      if (this.files.writeText(run.choosePath(), run.readText())) this.#background.request('prompt');
     }
   }
 
@@ -262,7 +235,7 @@ export class SavedRuns {
   list(): Promise<SavedRunsView> {
     return this.#queue.enqueue(async () => {
       const { state, isStopped } = this.#lab;
-      const runs = await this.files.list(this.#listing.signal);
+      const runs = (await this.files.list(this.#listing.signal)).map(({ noteDigests, ...run }) => run);
       if (!isStopped && state.read(NOTICES_KEY, NOTICES)) state.tryWrite(NOTICES_KEY, null);
       const { path } = this.#findLastVisit();
       const lastVisit = runs.find((run) => run.path === path && !run.isCorrupt) ?? null;
@@ -270,9 +243,32 @@ export class SavedRuns {
     });
   }
 
+  /** Returns the saved runs with the digests of their notes. Unlike `list`, it delivers no notice. */
+  listContents(): ReturnType<RunFiles['list']> {
+    return this.#queue.enqueue(() => this.files.list(this.#listing.signal));
+  }
+
   /** Returns true for the path of a saved run. */
   has(path: string): boolean {
     return this.files.listFiles().some((file) => file.path === path);
+  }
+
+  /** Changes the title of a saved run, and ignores any other path. An empty title restores the default name. @throws {LabError} */
+  rename(path: string, title: string): Promise<void> {
+    const lab = this.#lab;
+    return this.#queue
+      .enqueue(async () => {
+        if (!this.has(path)) return;
+        await this.files.rename(path, title);
+        // A run is listed early if a reset was cancelled. Its next save replaces that file.
+        const run = this.#runs.find((each) => each.path === path);
+        if (run === undefined) return;
+        setTitle(lab, getTitleKey(lab, run === this.#demo ? lab.demo.currentRun : undefined), title);
+        this.saveText();
+      })
+      .catch((cause: unknown) => {
+        throw toSnapshotError(cause, (reason) => reason);
+      });
   }
 
   /** Closes and deletes a saved run, and ignores any other path. @throws The disk's error. */
@@ -293,14 +289,18 @@ export class SavedRuns {
     for (const { path } of this.files.listFiles(directories)) ignoreDiskError(() => this.files.remove(path));
   }
 
-  /** Saves the stopped lab, and returns false if a failure or `signal` has cost steps. The next launch completes the last background save. */
-  save(signal?: AbortSignal): Promise<boolean> {
+  /**
+   * Saves the stopped lab, and returns false if a failure or `signal` has cost steps. The next launch completes the last background save.
+   * @param kept The result of `keepWork`.
+   */
+  save(signal?: AbortSignal, kept: readonly KeptWorkNotice[] = []): Promise<boolean> {
     return this.#enqueueSave(async () => {
-      const results = await Promise.allSettled([this.#writeVisit(signal), this.#writeDemo(signal)]);
-      const isLost = this.#hasUnsavedSteps && results.some(({ status }) => status === 'rejected');
-      this.#setUnsaved(isLost);
+      const [visit] = await Promise.allSettled([this.#writeVisit(signal), this.#writeDemo(signal)]);
+      const lost = kept.some(({ kind }) => kind === 'keptCopy') ? [] : this.#listLost(this.#sandbox);
+      if (visit.status === 'fulfilled' && lost.length > 0)
+        this.#notify({ kind: 'logsOmitted', topics: toNameSample(lost) });
       await this.#prune(signal).catch(() => undefined);
-      return !isLost;
+      return !this.#runs.some(({ isAtRisk }) => isAtRisk);
     });
   }
 
@@ -327,27 +327,26 @@ export class SavedRuns {
             ),
           ),
         );
-      for (const run of RUN_KINDS)
+      for (const run of this.#runs)
         if (this.#listLost(run).length > 0)
           await keep('keptCopy', this.files.chooseKeptPath('copy', 'fence'), (path) =>
-            this.#exportTo(path, run, [], signal),
+            run.exportTo(path, [], signal),
           );
       for (const notice of kept) this.#notify(notice);
-      this.#isCopyKept = kept.some(({ kind }) => kind === 'keptCopy');
       return kept;
     });
   }
 
   /** Returns the topics whose changes would be lost with the temporary copy, because their logs do not fit into its saved runs. */
   listLostTopics(): readonly string[] {
-    return this.#lab.isStopped ? [] : RUN_KINDS.flatMap((run) => this.#listLost(run));
+    return this.#lab.isStopped ? [] : this.#runs.flatMap((run) => this.#listLost(run));
   }
 
   /** The user's own lab still has the logs that a saved run omits, but a copy is deleted. */
-  #listLost(run: SavedRunKind): readonly string[] {
+  #listLost({ kind }: CurrentRun): readonly string[] {
     if (this.#lab.copy === undefined) return [];
     const unchanged = this.#listUnchanged();
-    return listOversizedTopics(this.#lab, run, unchanged).filter((topic) => !unchanged.has(topic));
+    return listOversizedTopics(this.#lab, kind, unchanged).filter((topic) => !unchanged.has(topic));
   }
 
   /** Saves the running lab before it is replaced, while a failure can still be undone. @throws {LabError} NOT_SAVED */
@@ -375,16 +374,16 @@ export class SavedRuns {
       const versions = this.#listVersions(omitted);
       const isSaved =
         !this.#checkUsed() &&
-        !hasText(this.#readText('sandbox')) &&
+        !hasText(this.#sandbox.readText()) &&
         versions.every((version) => saved.has(version));
-      if (!isSaved) await this.#export('sandbox', omitted);
+      if (!isSaved) await this.#sandbox.track(() => this.#sandbox.writeWhole(omitted));
       return versions;
     });
   }
 
   /** Notes that the demo may have a new step. Its narration can follow the last event. */
   trackDemo(): void {
-    if (this.#lab.demo.findStory(undefined) && !this.#lab.isStopped) this.#markUnsaved();
+    if (this.#lab.demo.findStory(undefined) && !this.#lab.isStopped) this.#markUnsaved(this.#demo);
   }
 
   /**
@@ -400,9 +399,7 @@ export class SavedRuns {
         this.#unsavedDemoSeq = currentRun.sinceSeq;
         throw labError('NOT_SAVED', describeFailure(cause), 'hint.demoNotSaved');
       });
-      this.#paths.delete('demo');
-      this.#hasUnsavedSteps &&= this.#checkUsed();
-      this.#setUnsaved(this.#hasUnsavedSteps);
+      this.#demo.reset();
       await this.#prune();
     });
   }
@@ -410,11 +407,10 @@ export class SavedRuns {
   /** Forgets the current run once the lab is empty, and deletes the runs beyond the limit. */
   beginRun(): Promise<void> {
     this.#setLastVisit('', []);
-    this.#setUnsaved(false);
-    this.#isUsed = false;
-    this.#hasUnsavedSteps = false;
-    for (const path of this.#paths.values()) this.files.removeUnfinished(path);
-    this.#paths.clear();
+    for (const run of this.#runs) {
+      run.removeUnfinished();
+      run.reset();
+    }
     this.#notices = [];
     return this.#enqueueSave(() => this.#prune());
   }
@@ -432,26 +428,21 @@ export class SavedRuns {
 
   /** Returns true once the user or a client has acted. The brokers' own work after a launch, such as an election, does not count. */
   #checkUsed(): boolean {
-    if (!this.#isUsed && getHeadlines(this.#lab.history).firstActionSeq !== undefined) this.#markUsed();
-    return this.#isUsed;
+    if (!this.#sandbox.hasSteps && getHeadlines(this.#lab.history).firstActionSeq !== undefined)
+      this.#markUnsaved(this.#sandbox);
+    return this.#sandbox.hasSteps;
   }
 
-  #markUsed(): void {
+  #markUnsaved(run: CurrentRun): void {
     // The last visit's file no longer describes the logs, even if this visit is never saved.
-    if (!this.#isUsed) this.#setLastVisit('', []);
-    this.#isUsed = true;
-    this.#markUnsaved();
-  }
-
-  #markUnsaved(): void {
-    if (!this.#hasUnsavedSteps) this.#setUnsaved(true);
-    this.#hasUnsavedSteps = true;
+    if (run === this.#sandbox && !run.hasSteps) this.#setLastVisit('', []);
+    run.state = 'unsaved';
     this.#background.request();
   }
 
-  #isWorthSaving(run: SavedRunKind): boolean {
+  #isWorthSaving(run: CurrentRun): boolean {
     const lab = this.#lab;
-    if (run === 'demo') {
+    if (run === this.#demo) {
       if (lab.demo.currentRun === undefined) return false;
       return (
         lab.demo.findStory(undefined) !== undefined ||
@@ -459,77 +450,30 @@ export class SavedRuns {
       );
     }
     if (this.#checkUsed()) return true;
-    const text = this.#readText(run);
+    const text = run.readText();
     // A temporary copy is deleted afterwards, so even a new empty topic or a note on a record must be saved. In the user's own lab, those
     // stay on disk without a saved run.
     if (!lab.copy) return hasText({ ...text, notes: text.notes.filter((note) => 'seq' in note) });
     return (
-      (hasText(text) && this.#isTextEdited) ||
+      // Until it is annotated, a copy has only the text of its sender.
+      (hasText(text) && run.state === 'annotated') ||
       listTopicVersions(lab).some(({ version, isOfDemo }) => !isOfDemo && !this.#launchVersions.has(version))
     );
   }
 
   async #writeVisit(signal?: AbortSignal): Promise<void> {
-    const lab = this.#lab;
-    if (!this.#isWorthSaving('sandbox')) return this.#discardUnfinished('sandbox');
-    const omitted = listOversizedTopics(lab, 'sandbox', this.#listUnchanged());
-    const path = await this.#export('sandbox', omitted, signal);
-    if (!lab.isStopped) return;
-    if (this.#isUsed) this.#setLastVisit(baseName(path), this.#listVersions(omitted));
-    const lost = this.#isCopyKept ? [] : this.#listLost('sandbox');
-    if (lost.length > 0) this.#notify({ kind: 'logsOmitted', topics: toNameSample(lost) });
+    const run = this.#sandbox;
+    if (!this.#isWorthSaving(run)) return run.removeUnfinished();
+    const omitted = listOversizedTopics(this.#lab, 'sandbox', this.#listUnchanged());
+    const path = await run.track(() => run.writeWhole(omitted, signal));
+    if (this.#lab.isStopped && run.hasSteps) this.#setLastVisit(baseName(path), this.#listVersions(omitted));
   }
 
-  async #writeDemo(signal?: AbortSignal): Promise<void> {
-    if (this.#isWorthSaving('demo'))
-      await this.#export('demo', listOversizedTopics(this.#lab, 'demo'), signal);
-  }
-
-  /** Writes the saved run of the sandbox or the demo unless its file is up to date, and returns its path. */
-  async #export(run: SavedRunKind, omittedLogs: readonly string[], signal?: AbortSignal): Promise<string> {
-    const path = this.#getPath(run);
-    const describeFile = () => JSON.stringify([path, this.#lab.platform.disk.stat(path)]);
-    // Read before the export, so that a change during it causes another.
-    const version = readRunVersion(this.#lab) + JSON.stringify([omittedLogs, this.#readText(run)]);
-    const written = this.#written.get(run);
-    if (written?.version !== version || written.file !== describeFile()) {
-      await this.#exportTo(path, run, omittedLogs, signal);
-      this.#written.set(run, { version, file: describeFile() });
-    }
-    this.files.removeUnfinished(path);
-    return path;
-  }
-
-  #exportTo(path: string, run: SavedRunKind, omittedLogs: readonly string[], signal?: AbortSignal) {
-    const lab = this.#lab;
-    return this.files.write(path, signal, (target) =>
-      // The lab's own service closes with it.
-      new SnapshotService(lab, this.#host).export(SELECTION_WITH_DELETED, {
-        ...target,
-        control: { signal },
-        run,
-        omittedLogs,
-        originMs: run === 'demo' ? lab.demo.currentRun?.startedAtMs : undefined,
-        story: this.#readText(run),
-        scenario: null,
-      }),
-    );
-  }
-
-  #getPath(run: SavedRunKind): string {
-    const path =
-      this.#paths.get(run) ?? this.files.choosePath(run === 'demo' ? run : this.#lab.copy ? 'copy' : 'run');
-    this.#paths.set(run, path);
-    return path;
-  }
-
-  #discardUnfinished(run: SavedRunKind): void {
-    const path = this.#paths.get(run);
-    if (path !== undefined) this.files.removeUnfinished(path);
-  }
-
-  #readText(run: SavedRunKind) {
-    return readRunText(this.#lab, run, this.#lab.demo);
+  #writeDemo(signal?: AbortSignal): Promise<void> {
+    const run = this.#demo;
+    return run.track(async () => {
+      if (this.#isWorthSaving(run)) await run.writeWhole(listOversizedTopics(this.#lab, 'demo'), signal);
+    });
   }
 
   #listUnchanged(): ReadonlySet<string> {
@@ -572,15 +516,6 @@ export class SavedRuns {
 
   #setLastVisit(name: string, versions: readonly string[]): void {
     this.#clusterState.tryWrite(this.#lastVisitKey, { name, versions });
-  }
-
-  #setUnsaved(isUnsaved: boolean): void {
-    const { disk } = this.#lab.platform;
-    ignoreDiskError(() => (isUnsaved ? disk.open(this.#marker, 'write').close() : disk.remove(this.#marker)));
-  }
-
-  get #marker(): string {
-    return `${this.files.directories[0]}/${UNSAVED_FILE}`;
   }
 }
 

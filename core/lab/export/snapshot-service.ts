@@ -72,7 +72,7 @@ export interface SnapshotServiceContext extends LogExportContext {
 
 /** The author's text for an export, and the part of the lab that it narrates. Any `steps` replace the source's own. */
 type AuthoredStory = Partial<
-  StoryText & Pick<Story, 'steps' | 'isPartial' | 'hasDefaultTitle' | 'recipes'>
+  StoryText & Pick<Story, 'steps' | 'isPartial' | 'hasDefaultTitle' | 'recipes' | 'origin'>
 > & {
   readonly subject?: StorySubject | undefined;
 };
@@ -447,6 +447,7 @@ export class SnapshotService {
         ...story,
         // A file has only the text that the dialog shows.
         recipes: story.recipes?.map(({ title, description, ...recipe }) => recipe),
+        origin: undefined,
         ...(filter && story.hasDefaultTitle && { title: '' }),
         ...text,
       },

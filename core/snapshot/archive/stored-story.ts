@@ -83,7 +83,8 @@ export function selectStory(
   const notes = story.notes.filter((note) => {
     if (!('seq' in note)) return isSelectedAt(note.topic, findPinPosition(note));
     const step = narrowed[findStepIndex(story, note.seq)];
-    return range !== null && range.first <= note.seq && note.seq <= range.last && (!step || isKept(step));
+    const isInRange = range !== null && range.first <= note.seq && note.seq <= range.last;
+    return (isInRange || note.isStepLost === true) && (!step || isKept(step));
   });
   const { steps, ...rest } = selectSteps({ ...story, steps: narrowed }, isKept);
   if (steps.length === 0 && !hasText({ ...story, notes })) return null;

@@ -24,6 +24,7 @@ export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
       // A run that is played again gets the notes of each step.
       { view: draft.all, invalidatedBy: ['rerun'] },
       { view: draft.topics, invalidatedBy: ['topic'] },
+      { view: draft.leftovers },
       { view: draft.original, followsSource: true },
     ],
     onLoaded: () => draft.retrySaving(),

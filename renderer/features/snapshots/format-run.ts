@@ -40,16 +40,28 @@ export function formatNames({ names, more }: SavedRunView['topics'], t: Translat
 
 /** Returns the texts that identify a saved run. `warning` is empty unless the run lacks something. */
 export function describeSavedRun(run: SavedRunView, t: Translate) {
-  const { name, path, savedAtMs, topics, omittedLogs, isCorrupt } = run;
+  const { name, origin, path, savedAtMs, topics, omittedLogs, isCorrupt } = run;
   const time = formatDateTime(savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length);
   const omission =
     omittedLogs.names.length > 0 ? t('savedRun.omitted', { topics: formatNames(omittedLogs, t) }) : '';
   const size = formatBytes(run.sizeBytes);
+  const own = isCorrupt
+    ? path.slice(path.lastIndexOf('/') + 1)
+    : formatRunName(name, t) || t('runName.sandbox');
+  const label = origin && t('savedRun.origin', { ...origin, hasChange: String(origin.change !== '') });
+  // A title that the user gave to this very run already tells it from its original.
+  const isInherited = name.title === '' || name.title === origin?.title;
   return {
-    title: isCorrupt ? path.slice(path.lastIndexOf('/') + 1) : formatRunName(name, t) || t('runName.sandbox'),
+    title: label && isInherited ? `${label}: ${own}` : own,
     time,
     size,
-    hint: [time, run.isFromTemporaryLab && t('savedRun.temporary'), size, formatNames(topics, t)]
+    hint: [
+      time,
+      !isInherited && label,
+      run.isFromTemporaryLab && t('savedRun.temporary'),
+      size,
+      formatNames(topics, t),
+    ]
       .filter(Boolean)
       .join(' · '),
     warning: isCorrupt ? t('savedRun.corrupt') : omission,

@@ -14,7 +14,7 @@ import {
   type SnapshotArchivePart,
   type SnapshotPlanView,
 } from '#core/lab-api/views/snapshot-views.ts';
-import type { Note } from '#core/lab-api/views/story-views.ts';
+import { getPinKey, type Note } from '#core/lab-api/views/story-views.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
@@ -23,7 +23,6 @@ import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { selectTopics } from './export/select-topics.ts';
 import { downloadFile } from './file-transfer.ts';
 import { type DraftDependencies, DraftStore } from './notes/draft-store.svelte.ts';
-import { getPinKey } from './notes/note-pin.ts';
 
 const PLAN_INTERVAL_MS = 1000;
 /** The pause before the names are listed again, as a multiple of the time that their scan took. */
@@ -224,8 +223,7 @@ export class SnapshotsStore {
     this.#planCount++;
     this.draft.start(this.#openingRun);
     this.isSelectionShown = this.draft.isUnsaved;
-    this.topics.clear();
-    this.plan.clear();
+    for (const view of [this.topics, this.plan, this.draft.leftovers]) view.clear();
     // Text that was typed before the plan has found a recipe would go into the wrong draft.
     if (!recipe && place !== 'demo' && this.#source.capabilities.hasBrokerControl) await loadViews(this.plan);
     this.isDialogOpen = true;

@@ -11,6 +11,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
+  import RenameRunDialog from './RenameRunDialog.svelte';
   import {
     formatSourceName,
     listOpenActions,
@@ -31,6 +32,7 @@
   const savedBytes = $derived(opener.savedRuns.value?.runs.reduce((sum, run) => sum + run.sizeBytes, 0) ?? 0);
   let rowCount = $state(PAGE_ROWS);
   let toDelete: (typeof savedRuns)[number] | undefined = $state.raw();
+  let toRename: typeof toDelete = $state.raw();
 
   // A run can get a title, or be deleted in another window, without an event.
   $effect(() => {
@@ -47,6 +49,14 @@
     void labWindow.attempt(() => opener.deleteSavedRun(path));
   }
 </script>
+
+{#snippet action(text: string, label: string, onSelect: () => void)}
+  <DropdownMenu.Item {onSelect} aria-label={label}>
+    {#snippet child({ props })}
+      <div {...props} class="item action">{text}</div>
+    {/snippet}
+  </DropdownMenu.Item>
+{/snippet}
 
 {#snippet row(
   { title, hint, icon: ChoiceIcon, run, isSelected, close }: SourceChoice,
@@ -77,20 +87,16 @@
       </DropdownMenu.Item>
     {:else if saved}
       {#if saved.rerun}
-        <DropdownMenu.Item onSelect={saved.rerun} aria-label={t('rerunDialog.title', { title })}>
-          {#snippet child({ props })}
-            <div {...props} class="item action">{t('rerunDialog.action')}</div>
-          {/snippet}
-        </DropdownMenu.Item>
+        {@render action(t('rerunDialog.action'), t('rerunDialog.title', { title }), saved.rerun)}
       {/if}
-      <DropdownMenu.Item
-        onSelect={() => (toDelete = saved)}
-        aria-label={t('savedRun.delete.label', { title })}
-      >
-        {#snippet child({ props })}
-          <div {...props} class="item action">{t('savedRun.delete')}</div>
-        {/snippet}
-      </DropdownMenu.Item>
+      {#if !saved.view.isCorrupt}
+        {@render action(
+          t('savedRun.rename'),
+          t('savedRun.rename.label', { title }),
+          () => (toRename = saved),
+        )}
+      {/if}
+      {@render action(t('savedRun.delete'), t('savedRun.delete.label', { title }), () => (toDelete = saved))}
     {/if}
   </div>
 {/snippet}
@@ -169,6 +175,9 @@
     </DropdownMenu.Content>
   </DropdownMenu.Portal>
 </DropdownMenu.Root>
+{#if toRename}
+  <RenameRunDialog run={toRename.view} onClose={() => (toRename = undefined)} />
+{/if}
 {#if toDelete}
   {const { id, title, hint } = $derived(toDelete)}
   <Dialog
@@ -217,7 +226,7 @@
   }
   .menu {
     z-index: var(--z-popover);
-    width: min(560px, 100vw - 16px);
+    width: min(680px, 100vw - 16px);
     max-height: var(--bits-dropdown-menu-content-available-height);
     overflow-y: auto;
     padding: 4px;
@@ -269,6 +278,7 @@
     overflow-wrap: anywhere;
   }
   .action {
+    padding-inline: 8px;
     color: var(--text-2);
     font-size: var(--fs-dense);
   }

@@ -34,6 +34,8 @@ export const sourcesEn = {
   'source.openSample': 'Open the sample logs',
   'source.sample.hint': 'From Apache Kafka; orders-2 has a blocked LSO',
   'savedRun.temporary': 'temporary lab',
+  'savedRun.origin':
+    '{kind, select, rehearsal {Rehearsal} corrected {Corrected} other {Variant}}{hasChange, select, true { with {change}} other {}}',
   'savedRun.replay': 'Replay that run',
   'savedRun.list': 'Saved runs',
   'savedRun.open': 'Saved run: {title}',
@@ -42,6 +44,12 @@ export const sourcesEn = {
     'When the saved runs exceed their size limit, the largest run is deleted first. The latest run and runs with a title or a note are never deleted automatically.',
   'savedRun.omitted': 'Without the logs of {topics}',
   'savedRun.corrupt': 'The file is corrupt or unreadable',
+  'savedRun.rename': 'Rename',
+  'savedRun.rename.label': 'Rename “{title}”',
+  'savedRun.rename.title': 'Rename this saved run',
+  'savedRun.rename.field': 'Name',
+  'savedRun.rename.hint':
+    'The name is also the title of its exports. Leave it empty to use the default name.',
   'savedRun.delete': 'Delete',
   'savedRun.delete.label': 'Delete “{title}”',
   'savedRun.delete.title': 'Delete this saved run?',

@@ -80,6 +80,7 @@ export function listSavedRuns(labWindow: LabWindow, t: Translator['t']) {
   return (opener.savedRuns.value?.runs ?? []).map((saved) => ({
     ...describeSavedRun(saved, t),
     id: saved.path,
+    view: saved,
     icon: History,
     run: () => void opener.showSavedRun(saved),
     // A run of the demo, which has an ending, has no experiment.
@@ -102,7 +103,12 @@ function nameLab({ session }: LabWindow, t: Translator['t']): string {
   return t(session.lab?.snapshotCopy ? 'source.temporaryLab' : 'source.kind.lab');
 }
 
-function findRunTitle({ opener }: LabWindow, filePath: string, t: Translator['t']): string | undefined {
+/** Returns the title of a saved run, or undefined for another file. */
+export function findRunTitle(
+  { opener }: LabWindow,
+  filePath: string | undefined,
+  t: Translator['t'],
+): string | undefined {
   const saved = opener.savedRuns.value?.runs.find(({ path }) => path === filePath);
   return saved && describeSavedRun(saved, t).title;
 }

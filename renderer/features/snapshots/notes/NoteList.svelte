@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The notes of the selected source, to edit or delete, and the unexported notes of other sources. */
   import Trash from '@lucide/svelte/icons/trash-2';
-  import { type Draft, type Note, STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+  import { type Draft, getPinKey, type Note, STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatDateTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -11,7 +11,6 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import { keyBy } from '../../../ui/key-by.ts';
   import { createPinFormatter } from './format-pin.ts';
-  import { getPinKey } from './note-pin.ts';
 
   const labWindow = useLabWindow();
   const { snapshots } = labWindow;

@@ -2,9 +2,10 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import {
   type Draft,
-  hasUnexportedNotes,
+  getPinKey,
   listTopicNotes,
   type Note,
+  type NotePin,
   type NoteTopic,
   STORY_LIMITS,
   type StoryText,
@@ -20,7 +21,6 @@ import type { CourseStore } from '../../course/course-store.svelte.ts';
 import type { DemoStore } from '../../demo/demo-store.svelte.ts';
 import type { SourceStore } from '../../sources/source-store.svelte.ts';
 import type { TimelineStore } from '../../timeline/timeline-store.svelte.ts';
-import { getPinKey, type NotePin, putNote } from './note-pin.ts';
 
 type TextField = 'title' | 'description';
 
@@ -63,6 +63,8 @@ export class DraftStore {
   /** The text that an opened log snapshot contains, from which its draft starts. */
   readonly original: LiveView<StoryText>;
   readonly topics: LiveView<readonly NoteTopic[]>;
+  /** See `unexported`. */
+  readonly leftovers: LiveView<readonly Draft[]>;
   /** The note that the note dialog edits, or null while it is closed. */
   editedPin: NotePin | null = $state.raw(null);
   /** The run whose title and description `text` has, or undefined for those of the whole source. */
@@ -88,6 +90,7 @@ export class DraftStore {
       const stored = await session.call('snapshots.listDrafts', null);
       return [...this.#unsaved.values(), ...stored.filter(({ key }) => !this.#unsaved.has(key))];
     });
+    this.leftovers = new LiveView<readonly Draft[]>([], () => session.call('snapshots.listLeftovers', null));
     this.original = new LiveView(NO_TEXT, async () => {
       const story =
         source.openedId === undefined ? null : await session.call('story.read', { source: source.id });
@@ -125,10 +128,9 @@ export class DraftStore {
     return this.all.value.filter(({ key }) => keys.includes(key));
   }
 
-  /** The drafts of other sources and earlier runs that have notes which were never exported. */
+  /** The notes of other sources and earlier runs that no export, saved run or lab has. */
   get unexported(): readonly Draft[] {
-    const { current } = this;
-    return this.all.value.filter((draft) => !current.includes(draft) && hasUnexportedNotes(draft));
+    return this.leftovers.value.filter(({ key }) => !this.#noteKeys.includes(key));
   }
 
   /** Whether `text` is known. Until then it must not be edited, because a new draft would replace the stored one. */
@@ -197,7 +199,9 @@ export class DraftStore {
 
   setNote(pin: NotePin, text: string): void {
     const key = this.#chooseKey(pin);
-    this.#update({ notes: putNote(this.#read(key).notes, { ...pin, text }) }, key);
+    const { notes } = this.#read(key);
+    const index = notes.findIndex((note) => getPinKey(note) === getPinKey(pin));
+    this.#update({ notes: notes.toSpliced(index < 0 ? notes.length : index, 1, { ...pin, text }) }, key);
   }
 
   deleteNote(pin: NotePin): void {
@@ -217,6 +221,7 @@ export class DraftStore {
     const moved = this.listAttachable(draft).slice(0, STORY_LIMITS.notes - this.text.notes.length);
     for (const note of moved) this.setNote(note, note.text);
     this.#update({ notes: draft.notes.filter((note) => !moved.includes(note)) }, draft.key);
+    void this.leftovers.reload();
   }
 
   /** Opens the note dialog for the position on screen. @throws {LabError} If the position cannot be read. */
@@ -267,11 +272,11 @@ export class DraftStore {
     }
   }
 
-  /** Deletes a draft. A log snapshot then has its own text again. */
+  /** Deletes a draft of `unexported`. A log snapshot then has its own text again. */
   async discard(key: string): Promise<void> {
     await this.#dependencies.session.call('snapshots.deleteDraft', { key });
     this.#unsaved.delete(key);
-    await this.all.reload();
+    await Promise.all([this.all.reload(), this.leftovers.reload()]);
   }
 
   /** Positions are valid for one start of the lab, whereas files can be opened again. */

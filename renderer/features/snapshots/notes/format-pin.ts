@@ -1,8 +1,8 @@
+import type { NotePin } from '#core/lab-api/views/story-views.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { formatRelativeTime } from '../../../i18n/format-units.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import { formatHeadline } from '../../story/moments/format-moment.ts';
-import type { NotePin } from './note-pin.ts';
 
 /** Returns a function that labels a pin: a record by its offset, and a position by the latest moment before it. */
 export function createPinFormatter(
@@ -15,6 +15,7 @@ export function createPinFormatter(
         partition: `${pin.topic}-${pin.partition}`,
         offset: String(pin.offset),
       });
+    if (pin.isStepLost) return t('replay.lostStep');
     const moment = timeline.moments.findLast(({ startSeq }) => startSeq <= pin.seq);
     if (moment === undefined) return t('notes.pin.start');
     return `${formatRelativeTime(moment.atMs, runStartMs)} ${formatHeadline(moment, t)}`;

@@ -9,7 +9,7 @@
   import ImageMenu from '../../images/ImageMenu.svelte';
   import { formatRunName } from '../../snapshots/format-run.ts';
   import PositionNoteButton from '../../snapshots/notes/PositionNoteButton.svelte';
-  import { formatSourceName } from '../../sources/source-choices.ts';
+  import { findRunTitle, formatSourceName } from '../../sources/source-choices.ts';
   import { formatCaption } from '../format-caption.ts';
   import { toOutline } from './outline.ts';
   import ReplayFigure from './ReplayFigure.svelte';
@@ -25,6 +25,11 @@
   const { t } = text;
   const { steps, index } = $derived(replay);
   const story = $derived(replay.story.value);
+  const title = $derived(
+    // A saved run can have been renamed since its file was written.
+    findRunTitle(labWindow, source.view?.filePath, t) ??
+      (formatRunName(nameExportedRun(story), t) || story?.title || formatSourceName(labWindow, t)),
+  );
   const shown = $derived(replay.shown.value);
   const caption = $derived.by(() => {
     const step = shown?.step ?? steps[index];
@@ -50,7 +55,7 @@
 
 <div class="replay" bind:this={root}>
   <ReplayLayout
-    title={formatRunName(nameExportedRun(story), t) || story?.title || formatSourceName(labWindow, t)}
+    {title}
     description={story?.description ?? ''}
     {caption}
     steps={toOutline(steps, text, story?.recipes)}

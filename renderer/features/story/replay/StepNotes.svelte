@@ -65,6 +65,8 @@
           <button type="button" class="link" onclick={() => open(note)}>
             {t('replay.record', { partition: partitionName(note), offset: note.offset })}
           </button>
+        {:else if note.isStepLost}
+          <b>{t('replay.lostStep')}:</b>
         {/if}
         <p>{note.text}</p>
         {#if !labWindow.isPresenting}
@@ -111,6 +113,9 @@
   }
   li > :global(:is(svg, button)) {
     flex: none;
+  }
+  b {
+    font-weight: var(--fw-medium);
   }
   p {
     flex: 1 24ch;

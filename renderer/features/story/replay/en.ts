@@ -36,6 +36,7 @@ export const replayEn = {
   'replay.noLogs': 'This file has no logs, so only recorded writes are drawn.',
   'replay.partway': 'Partway through step {step}',
   'replay.partway.body': 'The diagram shows a position before the end of this step. At its end: {headline}',
+  'replay.lostStep': 'Moved here from a step that was not saved',
   'replay.notes': 'Author’s notes',
   'replay.record': '{partition}, offset {offset}',
   'replay.empty': 'Nothing to replay',

@@ -38,6 +38,7 @@ export const replayKo: Record<keyof typeof replayEn, string> = {
   'replay.noLogs': '로그가 없는 파일이라 이벤트에 기록된 쓰기만 표시합니다.',
   'replay.partway': '{step}단계 진행 중',
   'replay.partway.body': '그림은 이 단계가 끝나기 전의 상태입니다. 이 단계의 결과: {headline}',
+  'replay.lostStep': '저장되지 않은 단계에서 옮겨 온 메모',
   'replay.notes': '작성자 메모',
   'replay.record': '{partition}, 오프셋 {offset}',
   'replay.empty': '다시 볼 내용이 없습니다',

@@ -144,6 +144,8 @@ describe.each(RELEASES)('what %s wrote', (release) => {
       const { notes, ...titles } = written.text;
       const visit = stories.find((story) => story?.notes.length);
       expect(new Set(visit?.notes)).toEqual(new Set(notes));
+      const leftovers = (await client.call('snapshots.listLeftovers', null)).flatMap((draft) => draft.notes);
+      for (const note of notes) expect(leftovers).not.toContainEqual(note);
       // These releases kept the title only in a draft.
       if (!['0.4.0', '0.5.0'].includes(release)) expect(visit).toMatchObject(titles);
     }

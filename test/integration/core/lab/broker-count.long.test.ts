@@ -80,7 +80,7 @@ test('sets no deadline for the save before a switch', async () => {
   await client.call('broker.crash', null);
   const save = vi.spyOn(requireNonNull(running.lab.savedRuns, 'the saved runs'), 'save');
   await client.call('lab.setBrokerCount', { brokerCount: 3 });
-  expect(save.mock.calls).toEqual([[undefined]]);
+  expect(save.mock.calls).toEqual([[undefined, []]]);
   expect(await client.call('snapshots.listSavedRuns', null)).toMatchObject({ runs: [{}], notices: [] });
 });
 

@@ -55,3 +55,21 @@ test.each([
   await clock.advance(100_000);
   expect(starts).toHaveLength(count);
 });
+
+test.each([
+  ['succeeds', [10, 20.1, 21.2]],
+  ['fails', [10, 20.1, 21.2, 82.2]],
+])(
+  'starts a prompt save without the pause, but never beside another, if it %s',
+  async (outcome, expected) => {
+    const { clock, saver, starts } = createSaver(1_000, outcome === 'fails');
+    saver.request();
+    for (const pauseMs of [20_000, 500]) {
+      await clock.advance(pauseMs);
+      saver.request('prompt');
+      saver.request();
+    }
+    await clock.advance(100_000);
+    expect(starts).toEqual(expected);
+  },
+);

@@ -6,11 +6,13 @@ import { sleep } from '#core/base/clock.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { type StoryText, toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
+import { listNotes } from '../../../../../renderer/features/story/step-notes.ts';
 import { failSavingRuns } from '../../../../support/lab/fail-saving-runs.ts';
 import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { sample } from '../../../../support/sample.ts';
+import { readReplayPage } from '../../../../support/snapshot/replay-page.ts';
 import { copyRecursively, createTestDirectory } from '../../../../support/system/files.ts';
 
 const list = async ({ calls }: ReplayLab) => calls['snapshots.listSavedRuns'](null);
@@ -173,4 +175,48 @@ test('saves again once a full disk has room, and leaves nothing of a run after a
   await sim.settle(sim.lab.reset({ includeProgress: false }));
   await sim.settle(sleep(sim.lab.clock, 80_000));
   expect(listRunFiles(driver)).toEqual([]);
+});
+
+test('saves the step of a new note at once, and nothing more while the user types in it', async () => {
+  const driver = await start();
+  const { sim, user } = driver;
+  const producer = await user.startProducer();
+  await waitForSave(driver);
+  const saves = vi.spyOn(requireNonNull(sim.lab.savedRuns, 'the saved runs').files, 'write');
+  const notes = [];
+  for (const text of ['재시작하면 트랜잭션이 중단된다', 'The second kill is the same']) {
+    await user.killAndRestart(producer);
+    const seq = (await driver.read()).steps.at(-1)?.seq ?? 0;
+    for (let length = 1; length <= text.length; length++) {
+      await write(driver, { notes: [...notes, { seq, text: text.slice(0, length) }] });
+      await sim.settle(sleep(sim.lab.clock, 100));
+    }
+    notes.push({ seq, text });
+    expect(saves).toHaveBeenCalledTimes(notes.length);
+    const replay = await readLatest(await launch(kill(driver)));
+    expect([replay.notes, replay.steps.at(-1)?.en]).toEqual([notes, (await driver.read()).steps.at(-1)?.en]);
+  }
+});
+
+test.each(['some', 'none'])('moves the notes of lost steps to the end, if %s were saved', async (saved) => {
+  const driver = await start();
+  const { sim, user } = driver;
+  const producer = await user.startProducer();
+  if (saved === 'some') await waitForSave(driver);
+  const fullDisk = failSavingRuns(sim.lab.platform.disk);
+  await user.killAndRestart(producer);
+  const notes = (await driver.read()).steps.slice(-2).map(({ seq, en }) => ({ seq, text: en.headline }));
+  await write(driver, { notes });
+  const directory = kill(driver);
+  fullDisk.mockRestore();
+
+  const next = await launch(directory);
+  const run = await next.open(requireNonNull((await list(next)).runs[0], 'a saved run').path);
+  const moved = notes.map((note) => ({ ...note, isStepLost: true }));
+  for (const source of [run, await next.open(await next.export(run))]) {
+    const replay = await next.read(source);
+    expect(listNotes(replay, replay.steps.length - 1, undefined)).toEqual(moved);
+  }
+  expect(readReplayPage(await next.export({ ...run, format: 'html' })).notes).toEqual(moved);
+  expect(await next.calls['snapshots.listLeftovers'](null)).toEqual([]);
 });

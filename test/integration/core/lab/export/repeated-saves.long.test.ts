@@ -8,7 +8,7 @@ import type { Lab } from '#core/lab/lab.ts';
 import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { startProgramLab } from '../../../../support/lab/external-programs.ts';
-import type { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { EVERYTHING, type ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
 import { startUsedLab } from '../../../../support/lab/used-lab.ts';
 import { createTestDirectory } from '../../../../support/system/files.ts';
@@ -112,4 +112,15 @@ test('Run again writes the original once, and keeps each run’s own title', asy
   await getCalls()['snapshots.discardCopy']({});
   const { runs } = await getCalls()['snapshots.listSavedRuns'](null);
   expect(runs.map(({ name }) => name.title)).toEqual(['Final', 'Corrected', 'Talk']);
+  expect(runs.map(({ origin }) => origin)).toEqual([
+    { kind: 'rehearsal', title: 'Corrected', change: '' },
+    { kind: 'rehearsal', title: 'Talk', change: '' },
+    undefined,
+  ]);
+  // A change can name a client that an export leaves out.
+  const open = async (path = '') => (await getCalls()['snapshots.open']({ path, upload: null })).archiveId;
+  const path = join(folder, 'final.fence');
+  await getCalls()['snapshots.export']({ ...EVERYTHING, source: await open(runs[0]?.path), path });
+  const story = await getCalls()['story.read']({ source: await open(path) });
+  expect([story?.title, story?.origin]).toEqual(['Final', undefined]);
 });

@@ -5,15 +5,22 @@ import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_BYTES_MAX } from '#core/lab-api/views/snapshot-views.ts';
-import { STORY_LIMITS, toArchiveDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
+import {
+  type Note,
+  STORY_LIMITS,
+  toArchiveDraftKey,
+  toVisitDraftKey,
+} from '#core/lab-api/views/story-views.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { describeSavedRun } from '../../../../../renderer/features/snapshots/format-run.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { buildValueBatch, TestClient } from '../../../../support/broker/broker-harness.ts';
 import { startProgramLab } from '../../../../support/lab/external-programs.ts';
+import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
+import { createTestDirectory } from '../../../../support/system/files.ts';
 
 const { t } = createTranslator(() => 'en');
 const start = async () => new ReplayLab(await SimLab.start());
@@ -84,6 +91,95 @@ test('gives a title to one run only, also afterwards, and keeps any number of sm
     ...Array(5).fill('The broker stored records from A'),
     'Week 3 homework',
   ]);
+});
+
+test('renames a run twice, keeps its notes, and restores its default name', async () => {
+  const driver = await start();
+  const note = { seq: driver.sim.lab.history.last, text: 'Before the first order' };
+  const key = toVisitDraftKey('lab', driver.sim.lab.startedAtMs);
+  const text = { title: 'Draft', description: 'For Monday', notes: [note] };
+  await driver.calls['snapshots.saveDraft']({ key, ...text, editedAtMs: 0, isExported: false });
+  const { path, savedAtMs, sizeBytes } = await visit(driver);
+  for (const title of ['<b>{count}</b> 주문 "A" & $1', '']) {
+    await driver.calls['snapshots.renameSavedRun']({ path, title });
+    for (let count = 0; count < 30; count++) await setTitle(driver, 'another source', `folder-${count}`);
+    await driver.relaunch(1, 1_000);
+    expect(await listTitles(driver)).toEqual([title || 'The broker stored records from A']);
+    expect(await driver.calls['snapshots.listDrafts'](null)).toContainEqual(
+      expect.objectContaining({ ...text, title, key: toArchiveDraftKey(savedAtMs, sizeBytes) }),
+    );
+  }
+});
+
+test('keeps the new name of a run that goes on after a cancelled reset', async () => {
+  const driver = await start();
+  await driver.user.runExternalApp();
+  await driver.sim.settle(requireNonNull(driver.sim.lab.savedRuns, 'the saved runs').saveBeforeReset());
+  const { path } = requireNonNull((await list(driver)).runs[0], 'a saved run');
+  await driver.calls['snapshots.renameSavedRun']({ path, title: 'Orders' });
+  await visit(driver);
+  expect(await listTitles(driver)).toEqual(['Orders']);
+});
+
+test('offers and deletes only the notes that no lab and no saved run has', async () => {
+  const driver = new ReplayLab(await SimLab.start(1, { directory: `${createTestDirectory()}/data` }));
+  const save = (key: string, ...notes: Note[]) =>
+    driver.calls['snapshots.saveDraft']({
+      key,
+      title: '',
+      description: '',
+      notes,
+      editedAtMs: 1,
+      isExported: false,
+    });
+  const noteVisit = (text: string) =>
+    save(toVisitDraftKey('lab', driver.sim.lab.startedAtMs), { seq: driver.sim.lab.history.last, text });
+  const listLeftovers = async () =>
+    (await driver.calls['snapshots.listLeftovers'](null)).flatMap(({ notes }) =>
+      notes.map(({ text }) => text),
+    );
+  const record = { topic: 'orders', partition: 0, offset: 0 };
+  await noteVisit('In the saved run');
+  const { path, savedAtMs, sizeBytes } = await visit(driver);
+  await save(toArchiveDraftKey(savedAtMs, sizeBytes), { seq: 1, text: 'Added to the saved run' });
+  const topics = await driver.calls['snapshots.listNoteTopics'](null);
+  await save(topics.find(({ topic }) => topic === 'orders')?.key ?? '', {
+    ...record,
+    text: 'On a live record',
+  });
+  await save('/var/lib/kafka', { ...record, text: 'In a closed directory' });
+  await driver.relaunch(3, 1_000);
+  await noteVisit('In the live lab');
+  expect(await listLeftovers()).toEqual(['In a closed directory']);
+
+  const drafts = await driver.calls['snapshots.listDrafts'](null);
+  for (const { key } of drafts) await driver.calls['snapshots.deleteDraft']({ key });
+  expect(await driver.calls['snapshots.listDrafts'](null)).toEqual(
+    drafts.filter(({ key }) => key !== '/var/lib/kafka'),
+  );
+  await driver.calls['snapshots.deleteSavedRun']({ path });
+  expect(await listLeftovers()).toEqual(['Added to the saved run', 'In the saved run']);
+});
+
+test('keeps a note whose events the lab no longer has', async () => {
+  const driver = await start();
+  const { lab } = driver.sim;
+  await driver.sim.settle(lab.createTopic(USED_TOPIC, 3));
+  const producer = await driver.user.startProducer();
+  const notes = [{ seq: lab.history.last, text: 'A is ready' }];
+  await driver.user.commitRoutinely(producer, 2);
+  lab.history.trim(lab.history.last - 1);
+  const key = toVisitDraftKey('lab', lab.startedAtMs);
+  await driver.calls['snapshots.saveDraft']({
+    key,
+    title: '',
+    description: '',
+    notes,
+    editedAtMs: 1,
+    isExported: false,
+  });
+  const { path } = await visit(driver);
+  expect((await driver.read(await driver.open(path))).notes).toEqual([{ ...notes[0], isStepLost: true }]);
 });
 
 test.each([
