@@ -216,6 +216,8 @@ const DIRECT_EVENTS = {
       rebalanceTimeoutMs: optional(integer),
       /** Fetch only: the request ends its fetch session, as Java's consumer does when it is closed. */
       closesSession: optional(flag),
+      /** LeaveGroup with a reason only (KIP-800): the consumer exceeded `max.poll.interval.ms`. */
+      isPollTimeout: optional(flag),
       /** The client library's name and version in an ApiVersions request (KIP-511). */
       software: optional(name),
     },

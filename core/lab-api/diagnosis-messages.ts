@@ -331,6 +331,8 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.skip.unverified': 'The checksums of some batches have not been verified yet.',
   'diagnosis.skip.offsets': 'The offsets of some partitions, such as {partition}, are unavailable.',
   'diagnosis.skip.missing': 'This source lacks partitions that are in use, such as {partition}.',
+  'diagnosis.skip.firstSegments':
+    'The files of {partition} begin at offset {offset}, and do not show that the broker deleted all earlier offsets. Copy the whole partition directory.',
   'diagnosis.skip.unread': 'Some files were not read, such as {file}: {reason}.',
   'diagnosis.skip.limit': 'Only {count} of {total} candidates were examined.',
   'diagnosis.skip.history':

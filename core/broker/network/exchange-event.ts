@@ -8,6 +8,7 @@ import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts'
 import { closesFetchSession, Fetch, READ_COMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import { LATEST_TIMESTAMP, ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
+import { LeaveGroup } from '#core/protocol/messages/13-leave-group.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import {
@@ -73,6 +74,8 @@ export function toExchangeEvent(
 ): EventPayload<'frame.exchanged'> {
   const { api, request, response, responseFrame } = exchange;
   const software = request['clientSoftwareName'];
+  const leaveReason =
+    api === LeaveGroup ? (request as RequestData<typeof LeaveGroup>).members[0]?.reason : undefined;
   const partitionErrors: { topic: string; partition: number; errorCode: number }[] = [];
   visitPartitions(response ?? {}, topics, (entry) => {
     if (entry.errorCode !== 0) partitionErrors.push(entry);
@@ -99,6 +102,7 @@ export function toExchangeEvent(
     memberEpoch: request['memberEpoch'] as number | undefined,
     rebalanceTimeoutMs: request['rebalanceTimeoutMs'] as number | undefined,
     closesSession: (api === Fetch && closesFetchSession(request)) || undefined,
+    isPollTimeout: leaveReason?.includes('poll timeout'),
     software: software ? `${software} ${request['clientSoftwareVersion']}` : undefined,
     ...describeResult(exchange, topics),
   };

@@ -219,6 +219,18 @@ function loadLatestProducerSnapshot(
 
 /** Returns the latest leader epoch in the partition's checkpoint, or −1 if there is none. */
 function readLatestLeaderEpoch(disk: Disk, files: PartitionFiles): number {
-  const path = `${files.directory}/${LEADER_EPOCH_FILE}`;
-  return parseEpochCheckpoint(tryReadText(disk, path) ?? '').entries.at(-1)?.epoch ?? -1;
+  return readLeaderEpochs(disk, files).at(-1)?.epoch ?? -1;
+}
+
+/**
+ * Returns the offset below which the files prove that the broker deleted records. The first segment's base offset proves nothing,
+ * because a copy can lack segments. The broker also moves the start of its first leader epoch to the log start offset.
+ * @see Kafka's `LeaderEpochFileCache.truncateFromStartAsyncFlush`
+ */
+export function readDeletedEndOffset(disk: Disk, files: PartitionFiles): number {
+  return Math.max(files.checkpointedLogStart, Number(readLeaderEpochs(disk, files)[0]?.startOffset ?? 0));
+}
+
+function readLeaderEpochs(disk: Disk, { directory }: PartitionFiles) {
+  return parseEpochCheckpoint(tryReadText(disk, `${directory}/${LEADER_EPOCH_FILE}`) ?? '').entries;
 }

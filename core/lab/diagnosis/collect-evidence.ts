@@ -4,11 +4,17 @@ import type { Message } from '#core/base/message.ts';
 import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { Coverage } from '#core/doctor/coverage.ts';
-import type { CorruptFileEvidence, Evidence, OpenTransactionEvidence } from '#core/doctor/evidence.ts';
+import type {
+  CorruptFileEvidence,
+  DeletedOffset,
+  Evidence,
+  OpenTransactionEvidence,
+} from '#core/doctor/evidence.ts';
 import { SAMPLE_SIZE_MIN } from '#core/doctor/rules/traffic-rules.ts';
 import { findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
 import type { History } from '#core/history/history.ts';
 import { listCopyNotes } from '#core/inspect/cluster-copies.ts';
+import { readDeletedEndOffset } from '#core/inspect/pages/partition-state.ts';
 import { describeSkippedFolders } from '#core/inspect/read/skipped-folders.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
@@ -127,7 +133,7 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
     requests: history && readRequestHistory(history, cluster),
     ...(await readTransactionStateHistories(context, partitions, state.transactions?.length !== 0)),
     topics: new Set(partitions.map(({ topic }) => topic)),
-    ...(await readGroupOffsets(context, partitions)),
+    ...(await readGroupOffsets(context, partitions, directory)),
     samples: await readSamples(context, partitions),
     ...(await checkFiles(context, partitions, directory)),
     copyNotes: [...listCopyNotes(partitions), ...describeSkippedFolders(directory?.skippedFolders ?? [])],
@@ -293,6 +299,7 @@ async function readTransactionStateHistories(
 async function readGroupOffsets(
   context: Context,
   partitions: Partitions,
+  directory: LoadedDirectory | undefined,
 ): Promise<Pick<Evidence, 'lags' | 'deletedOffsets'>> {
   const { source, task, coverage } = context;
   const groups = await coverage.read(GROUP_CHECKS, () => source.listGroups(task));
@@ -310,7 +317,7 @@ async function readGroupOffsets(
     ),
   );
   const logStarts = new Map(partitions.map((log) => [partitionName(log), log.logStartOffset]));
-  const deletedOffsets = offsets
+  const belowStart = offsets
     .map(({ lag, ...each }) => ({
       ...each,
       logStartOffset: logStarts.get(partitionName(each)) ?? 0,
@@ -325,7 +332,24 @@ async function readGroupOffsets(
     const range = { fromOffset, toOffset: fromOffset + lag, offsetsMax: LAG_MAX, bytesMax: SCAN_BYTES_MAX };
     return { ...each, counts: await countLag(await source.openPartition(each), range, task) };
   });
-  return { lags, deletedOffsets };
+  const mayLackSegments = directory?.hasAllSegments === false;
+  return { lags, deletedOffsets: mayLackSegments ? await confirmDeleted(context, belowStart) : belowStart };
+}
+
+/** Returns the committed offsets that the files prove to be deleted, and reports the check as incomplete if there are others. */
+async function confirmDeleted(
+  { source: { files }, coverage }: Context,
+  candidates: readonly DeletedOffset[],
+): Promise<readonly DeletedOffset[]> {
+  const confirmed: DeletedOffset[] = [];
+  for (const each of candidates) {
+    const deletedEnd = files ? readDeletedEndOffset(files.disk, await files.findPartition(each)) : 0;
+    const params = { partition: partitionName(each), offset: each.logStartOffset };
+    if (each.committedOffset < deletedEnd)
+      confirmed.push({ ...each, logStartOffset: Math.min(each.logStartOffset, deletedEnd) });
+    else coverage.skip(['offset-below-log-start'], diagnosisMessage('diagnosis.skip.firstSegments', params));
+  }
+  return confirmed;
 }
 
 function readSamples(

@@ -24,6 +24,10 @@ const REMOVAL_ERRORS: readonly ErrorName[] = ['UNKNOWN_MEMBER_ID', 'FENCED_INSTA
 const REBALANCE_ERRORS: readonly ErrorName[] = ['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION'];
 /** The poll interval can begin before a fetch completes, by up to the usual heartbeat interval. */
 const POLL_LEAD_MS_MAX = 3_000;
+/** A consumer that joins this soon after it left was still polling. One that is stuck joins only when its processing ends. */
+const RESUBSCRIBE_MS_MAX = 1_000;
+/** The name of Kafka Streams' assignor. */
+const STREAMS_ASSIGNOR = 'stream';
 
 /** An instance from its joining a group until it joins as a new member. A consumer that assigns its own partitions names its group only when it commits. */
 interface Member {
@@ -32,8 +36,8 @@ interface Member {
   readonly memberId?: string | undefined;
   /** The position of its latest group request that succeeded. */
   acceptedSeq?: Seq;
-  left?: Stamp & { readonly connection: number };
-  hasRejoined?: boolean;
+  left?: Stamp & { readonly connection: number; readonly isPollTimeout: boolean | undefined };
+  rejoinedAtMs?: number;
   /** Undefined in a recording of version 0.9.0 or earlier. */
   pollIntervalMs?: number | undefined;
   /** True if it ended a fetch session, which a process that is killed cannot do. */
@@ -179,19 +183,25 @@ function findEnding(
     if (!hasStopped(expired.seq)) return { ending: 'removed', atMs: expired.atMs };
     // Neither a static member nor Kafka Streams leaves its group when it shuts down.
     const isStatic = listMembers(expired.seq)?.some((each) => each.memberId === memberId && each.instanceId);
-    return { ending: isStatic || member.hasClosed ? 'stopped' : 'crashed', atMs: expired.atMs };
+    const isStreams = history.cluster.groups.get(groupId, expired.seq)?.assignor === STREAMS_ASSIGNOR;
+    return { ending: isStatic || isStreams || member.hasClosed ? 'stopped' : 'crashed', atMs: expired.atMs };
   }
   const hasLeft = left && isBy(left, again.seq);
-  // A program also leaves and joins again to change its subscription.
-  const { pollIntervalMs = 0 } = member;
-  const slowMs = pollIntervalMs - Math.min(pollIntervalMs / 2, POLL_LEAD_MS_MAX);
-  const wasSlow = hasLeft && left.atMs - fetch.atMs >= slowMs;
-  if (wasSlow && member.hasRejoined) return { ending: 'rejoined', atMs: left.atMs };
+  if (hasLeft && hasRejoinedAfterTimeout(member, fetch)) return { ending: 'rejoined', atMs: left.atMs };
   const isGone = memberId && listMembers(again.seq)?.every((each) => each.memberId !== memberId);
   if (unknown && (isGone || isBy(unknown, again.seq))) return { ending: 'removed', atMs: unknown.atMs };
   if (rejection) return { ending: 'rebalanced', ...rejection };
   if (hasLeft) return { ending: 'left', atMs: left.atMs };
   return isGone || hasStopped(again.seq) ? { ending: 'stopped', atMs: again.atMs } : undefined;
+}
+
+/** Returns true if a member left because of its poll interval, and joined again. A program also does both to change its subscription. */
+function hasRejoinedAfterTimeout({ left, rejoinedAtMs, pollIntervalMs = 0 }: Member, fetch: Stamp): boolean {
+  if (left === undefined || rejoinedAtMs === undefined) return false;
+  const slowMs = pollIntervalMs - Math.min(pollIntervalMs / 2, POLL_LEAD_MS_MAX);
+  return (
+    left.isPollTimeout ?? (left.atMs - fetch.atMs >= slowMs && rejoinedAtMs - left.atMs > RESUBSCRIBE_MS_MAX)
+  );
 }
 
 /** Returns the last offset of a read that the application receives. A consumer skips markers and, with read_committed, aborted records. */
@@ -301,13 +311,13 @@ class Reads {
   }
 
   #onGroupRequest(member: Member, { seq, atMs, completion }: Entry<'requestCompleted'>): void {
-    const { api, connection, groupId, memberId, memberEpoch = 1, partitions } = completion;
+    const { api, connection, groupId, memberId, memberEpoch = 1, partitions, isPollTimeout } = completion;
     const error = errorName(findErrorCode(completion));
     const isJoin = api === 'JoinGroup' || memberEpoch === 0;
-    if (api === 'LeaveGroup' || memberEpoch < 0) member.left ??= { seq, atMs, connection };
+    if (api === 'LeaveGroup' || memberEpoch < 0) member.left ??= { seq, atMs, connection, isPollTimeout };
     if (ROLE_BY_API.get(api) !== 'consumer' || !groupId) return;
     // A new consumer in the same OS process can be taken for the old one while that is closing, but it has its own connection.
-    if (isJoin && member.left?.connection === connection) member.hasRejoined = true;
+    if (isJoin && member.left?.connection === connection) member.rejoinedAtMs ??= atMs;
     const pollIntervalMs = isJoin ? completion.rebalanceTimeoutMs : member.pollIntervalMs;
     member.pollIntervalMs ??= pollIntervalMs;
     if (error === 'NONE') member.acceptedSeq = seq;

@@ -329,6 +329,8 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.skip.unverified': '아직 체크섬을 검증하지 않은 배치가 있습니다.',
   'diagnosis.skip.offsets': '{partition} 등 일부 파티션의 오프셋을 조회할 수 없습니다.',
   'diagnosis.skip.missing': '{partition} 등 사용 중인 일부 파티션이 이 소스에 없습니다.',
+  'diagnosis.skip.firstSegments':
+    '{partition}의 파일은 오프셋 {offset}부터 시작하지만, 그 앞의 오프셋을 브로커가 모두 삭제했는지는 알 수 없습니다. 파티션 디렉터리 전체를 복사하세요.',
   'diagnosis.skip.unread': '{file} 등 일부 파일을 읽지 않았습니다: {reason}',
   'diagnosis.skip.limit': '대상 {total}개 중 {count}개만 검사했습니다.',
   'diagnosis.skip.history': '__transaction_state는 파티션마다 최근 레코드를 최대 {count}개만 읽었습니다.',

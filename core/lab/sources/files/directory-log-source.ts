@@ -238,7 +238,8 @@ export class DirectoryLogSource implements LogSource {
     // The cached state outlives the files, so check that the path can still be listed.
     if (archive?.view.partitions.length !== 0) await this.#run((task) => listSource(disk, this.path, task));
     const timeMs = await this.readTimeMs();
-    return { ...this.view(), timeMs };
+    const hasAllSegments = this.archive !== undefined && isFromRunningCluster(this.archive.view);
+    return { ...this.view(), hasAllSegments, timeMs };
   }
 
   /** Returns a reader once the partition's end offset has loaded. */
@@ -288,8 +289,10 @@ export class DirectoryLogSource implements LogSource {
    */
   readonly readTimeMs = this.#cachePerRevision(async (task) => {
     const archive = this.#options.archive?.view;
-    if (archive && isFromRunningCluster(archive)) return archive.createdAtMs;
-    let timeMs = archive?.timeline.lastMs ?? -1;
+    const exportedAtMs = archive && isFromRunningCluster(archive) ? archive.createdAtMs : undefined;
+    // A killed run is dated by its last save, where its time range ends, but has the logs that the kill left.
+    if (exportedAtMs !== undefined && exportedAtMs !== archive?.selection.toMs) return exportedAtMs;
+    let timeMs = exportedAtMs ?? archive?.timeline.lastMs ?? -1;
     for (const listed of this.#listing.partitions) {
       const { logEndOffset } = await this.#getOrLoad(listed).endView;
       const from = findLogPosition(this.#options.disk, listed.files, logEndOffset - 1);

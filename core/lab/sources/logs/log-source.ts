@@ -43,6 +43,8 @@ export interface LoadedDirectory
   extends Pick<LogSourceView, 'isCleanlyStopped' | 'files' | 'skippedFolders'> {
   /** The time up to which the source has data, or null if it has no timestamp. */
   readonly timeMs: number | null;
+  /** True for a log snapshot of a running cluster. Other files can be a copy that lacks some segments. */
+  readonly hasAllSegments: boolean;
 }
 
 /** Access to the files of a log source, which hex views and offset summaries require. */

@@ -1,12 +1,15 @@
 /** Programs that share a client.id, as all do that keep the default of librdkafka or KafkaJS. */
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { AdminDriver } from '#core/client/admin/admin-driver.ts';
+import { rangeAssignor } from '#core/client/consumer/group/assignors.ts';
 import { ClassicMembership } from '#core/client/consumer/group/classic-membership.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { JoinGroup } from '#core/protocol/messages/11-join-group.ts';
+import { LeaveGroup } from '#core/protocol/messages/13-leave-group.ts';
 import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
 import { startProgramLab } from '../../../support/lab/external-programs.ts';
 
@@ -146,6 +149,17 @@ describe('Doctor', () => {
     expect(await diagnose()).toEqual(matching(/^info: app \(A\) .* offset 1/));
   });
 
+  it('does not warn of Kafka Streams that stops without ending its fetch session', async () => {
+    Object.assign(rangeAssignor, { name: 'stream' });
+    onTestFinished(() => void Object.assign(rangeAssignor, { name: 'range' }));
+    const { write, receive, diagnose, wait } = await start();
+    await write(3);
+    (await receive()).kill();
+    await wait(10_000);
+    await receive();
+    expect(await diagnose()).toEqual(matching(/^info: app \(A\) .* had stopped/));
+  });
+
   it.each([{}, STATIC])(
     'warns when a session times out, without a commit or LeaveGroup (%j)',
     async (config) => {
@@ -184,11 +198,12 @@ describe('Doctor', () => {
   });
 
   it.each([
-    { heldMs: 29_500, expected: /^warning: app \(B\) .* joined again.* poll interval/ },
-    { heldMs: 20_000, expected: /^info: app \(B\) .* left the group/ },
+    { heldMs: 29_500, awayMs: 0, expected: /^info: app \(B\) .* left the group/ },
+    { heldMs: 29_500, awayMs: 2_000, expected: /^warning: app \(B\) .* joined again.* poll interval/ },
+    { heldMs: 20_000, awayMs: 2_000, expected: /^info: app \(B\) .* left the group/ },
   ])(
-    'judges a member that leaves after $heldMs of 30,000 ms, and joins again with its member ID',
-    async ({ heldMs, expected }) => {
+    'judges a member that leaves after $heldMs of 30,000 ms, and joins again with its member ID after $awayMs ms',
+    async ({ heldMs, awayMs, expected }) => {
       const { write, receive, diagnose, sim, lab, wait } = await start();
       await write(1);
       // The scripted requests do not look for the coordinator, which would create its topic.
@@ -206,10 +221,48 @@ describe('Doctor', () => {
         if (memberEpoch < 0) await wait(heldMs);
         const body = { ...member, memberEpoch, subscribedTopicNames: ['pay'] };
         await sim.settle(driver.requestAny({ api: ConsumerGroupHeartbeat, body }));
-        if (memberEpoch < 0) continue;
+        if (memberEpoch < 0) {
+          await wait(awayMs);
+          continue;
+        }
         const fetch = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: 'pay', partitions }] };
         await sim.settle(driver.requestAny({ api: Fetch, body: fetch, versions: { max: 12 } }));
       }
+      driver.close();
+      expect(await diagnose()).toEqual(matching(expected));
+    },
+  );
+
+  it.each([
+    { reason: 'consumer poll timeout has expired.', awayMs: 0, expected: /^warning: .* joined again/ },
+    {
+      reason: 'the consumer unsubscribed from all topics',
+      awayMs: 5_000,
+      expected: /^info: .* left the group/,
+    },
+  ])(
+    'believes a member that leaves after its poll interval because $reason',
+    async ({ reason, awayMs, expected }) => {
+      const { write, receive, diagnose, sim, lab, wait } = await start();
+      await write(1);
+      await receive({ 'client.id': 'audit', 'group.id': 'audit' });
+      const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'client.id': 'app' };
+      const driver = new AdminDriver({ platform: lab.platform, config });
+      const group = { groupId: 'billing', sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 30_000 };
+      const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
+      const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000 }];
+      const joinAndFetch = async () => {
+        const body = { ...group, memberId: '', protocolType: 'consumer', protocols };
+        const { memberId } = await driver.requestAny({ api: JoinGroup, body, versions: { max: 3 } });
+        const fetch = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: 'pay', partitions }] };
+        await driver.requestAny({ api: Fetch, body: fetch, versions: { max: 12 } });
+        return memberId;
+      };
+      const members = [{ memberId: await sim.settle(joinAndFetch()), reason }];
+      await wait(29_500);
+      await sim.settle(driver.requestAny({ api: LeaveGroup, body: { groupId: group.groupId, members } }));
+      await wait(awayMs);
+      await sim.settle(joinAndFetch());
       driver.close();
       expect(await diagnose()).toEqual(matching(expected));
     },

@@ -114,6 +114,18 @@ test.each(sample([1, 2, 3, 4, 5, 6], { long: 1 }))(
   },
 );
 
+test('dates a killed run by its newest record, which can follow the last save', async () => {
+  const driver = await start();
+  const producer = await driver.user.startProducer();
+  await waitForSave(driver);
+  await driver.sim.settle(sleep(driver.sim.lab.clock, 2_000));
+  const beforeMs = driver.sim.lab.clock.nowMs();
+  await driver.user.commitRoutinely(producer, 1, 1);
+  const next = await launch(kill(driver));
+  const { source } = await next.open(requireNonNull((await list(next)).runs[0], 'a saved run').path);
+  expect(await next.calls['opened.time']({ id: source })).toBeGreaterThanOrEqual(beforeMs);
+});
+
 test('keeps the text of a demo and of a recipe whose steps were never saved', async () => {
   const driver = await start();
   const { sim } = driver;
