@@ -206,6 +206,9 @@ test('finds an Avro record by text from the filter field and shows it decoded', 
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Search records' });
   await expect(dialog).toContainText('1 record contains “heron”.');
+  await dialog.getByRole('textbox').fill('ferry ');
+  await dialog.getByRole('textbox').press('Enter');
+  await expect(dialog).toContainText(/records? contains? “ferry”/);
   await dialog.getByText('value: {"ferry":"Heron","cars":120}').dblclick();
   await expect(page.locator('pre', { hasText: '"cars": 120' })).toBeVisible();
 });

@@ -140,10 +140,10 @@ test.describe('a log snapshot of an earlier release', () => {
   test('can be continued from its end, but not run again', { tag: '@long' }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     await page.goto(lab.url);
+    await expect(ui.button('Run again')).toBeDisabled();
+    await expect(ui.button('Run again')).toHaveAttribute('title', describeMissing('older', 'en'));
     await ui.button('Continue in the sandbox').click();
     await expect(page.getByRole('dialog')).toContainText('from the end of the run');
-    await page.getByRole('dialog').getByRole('button', { name: 'Run again' }).click();
-    await expect(findDialog(page)).toContainText(describeMissing('older', 'en'));
-    await expect(ui.button('Start')).toBeHidden();
+    await expect(page.getByRole('dialog').getByRole('button', { name: 'Run again' })).toBeHidden();
   });
 });

@@ -322,6 +322,8 @@ export type SnapshotArchiveView = {
   readonly checks: readonly SnapshotCheck[];
   /** The transactions in PrepareCommit or PrepareAbort at capture time. */
   readonly decided: readonly PreparedTransactionView[];
+  /** Why it has no steps to run again, if it has none. */
+  readonly missingExperiment?: MissingReason | undefined;
 };
 
 /** The names of the topics and clients with which the sandbox would continue from a snapshot. */

@@ -98,7 +98,7 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
     return settings.topic !== topic && [...listNamedTopics(settings), ...writtenTopics].includes(topic);
   });
   const isStepping = [...writers, ...guests].some(({ id }) => isStepped(lab.history, id, PRESENT));
-  await Promise.all(writers.map((process) => lab.processes.remove(process)));
+  await Promise.all(writers.map((process) => lab.processes.discard(process)));
   await Promise.all(guests.map((process) => process.kill()));
   if (isStepping) lab.stepper.stop('dropped');
   await abortTransactions(lab, topic, writers);

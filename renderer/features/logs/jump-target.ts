@@ -11,13 +11,18 @@ export type JumpTarget =
  * @param dayMs If given, a clock time (`20:50:01.123`) is accepted too, and is on the local day of this timestamp.
  */
 export function parseJump(text: string, dayMs?: number): JumpTarget | undefined {
-  const trimmed = text.trim();
+  const trimmed = (dayMs === undefined ? text : addDate(text, dayMs)).trim();
   if (/^\d{1,15}$/.test(trimmed)) return { kind: 'offset', offset: Number(trimmed) };
   if (/^@\d{1,15}$/.test(trimmed)) return { kind: 'time', timestampMs: Number(trimmed.slice(1)) };
-  if (dayMs !== undefined && /^\d\d?:/.test(trimmed))
-    return parseJump(formatDateTime(dayMs).slice(0, 11) + trimmed.replace(/^\d:/, '0$&'));
   if (!/^\d{4}-\d{2}-\d{2}/.test(trimmed)) return undefined;
   // Append midnight to a date without a time, which `Date.parse` would otherwise read as UTC instead of local time.
-  const timestampMs = Date.parse(trimmed.length === 10 ? `${trimmed}T00:00` : trimmed.replace(' ', 'T'));
+  const iso =
+    trimmed.length === 10 ? `${trimmed}T00:00` : trimmed.replace(/ +/, 'T').replace(/T(\d:)/, 'T0$1');
+  const timestampMs = Date.parse(iso);
   return Number.isNaN(timestampMs) || timestampMs < 0 ? undefined : { kind: 'time', timestampMs };
+}
+
+/** Puts the local date of a timestamp before a clock time such as `9:05`. Returns any other text unchanged. */
+export function addDate(text: string, dayMs: number): string {
+  return /^\s*\d\d?:/.test(text) ? formatDateTime(dayMs).slice(0, 11) + text.trim() : text;
 }

@@ -90,7 +90,7 @@ export const snapshotsEn = {
   'snapshots.span.to': 'end time',
   'snapshots.span.hint': '2026-11-30 20:50:01',
   'snapshots.span.bad':
-    '{text} is not a valid time. Use a date and time (2026-11-30 20:50:01) or Unix time in ms (@1764499320900).',
+    '{text} is not a valid time. Use a time (20:50), a date and time (2026-11-30 20:50:01) or Unix time in ms (@1764499320900).',
   'snapshots.span.reversed': 'The end time is before the start time.',
   'snapshots.span': 'Event time range',
   'snapshots.span.all': 'all events',

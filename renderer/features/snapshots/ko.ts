@@ -85,7 +85,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.span.to': '종료 시각',
   'snapshots.span.hint': '예: 2026-11-30 20:50:01',
   'snapshots.span.bad':
-    '{text:은/는} 올바른 시각 형식이 아닙니다. 2026-11-30 20:50:01 또는 @1764499320900(Unix 시간, ms) 형식으로 입력하세요.',
+    '{text:은/는} 올바른 시각 형식이 아닙니다. 20:50, 2026-11-30 20:50:01 또는 @1764499320900(Unix 시간, ms) 형식으로 입력하세요.',
   'snapshots.span.reversed': '종료 시각이 시작 시각보다 빠릅니다.',
   'snapshots.span': '이벤트 시간 범위',
   'snapshots.span.all': '전체 기간',

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The state of the selected source in the title bar, with the write switch of a remote cluster. */
 
+  import { describeMissing } from '#core/lab-api/experiment/describe-steps.ts';
   import type { LabView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatByteProgress, formatDateTime } from '../../i18n/format-units.ts';
@@ -64,10 +65,14 @@
     {#if source.view?.archive}
       <!-- Verify and the course have a button with the same label for their own runs. -->
       {#if labWindow.area !== 'verify' && labWindow.area !== 'course'}
+        {const { missingExperiment } = $derived(source.view.archive)}
         <li>
           <button
             type="button"
-            title={text.t('rerunDialog.hint')}
+            disabled={missingExperiment !== undefined}
+            title={missingExperiment
+              ? describeMissing(missingExperiment, text.language)
+              : text.t('rerunDialog.hint')}
             onclick={() => labWindow.openRerun(source.openedId)}
           >
             {text.t('rerunDialog.action')}
@@ -178,7 +183,11 @@
     text-decoration: underline dotted;
     text-underline-offset: 3px;
   }
-  button:hover {
+  button:enabled:hover {
     color: var(--text-1);
+  }
+  button:disabled {
+    color: var(--text-3);
+    text-decoration: none;
   }
 </style>

@@ -1,7 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { MissingReason } from '#core/lab-api/experiment/experiment.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import type { Story } from '#core/lab-api/views/story-views.ts';
@@ -27,7 +26,6 @@ export class OpenedArchive {
   readonly story: Story | null;
   readonly #disk: Disk;
   readonly #events: ArchiveEvents;
-  readonly #missingExperiment: MissingReason;
   #experiment: LoadedExperiment | undefined;
 
   constructor(
@@ -41,7 +39,7 @@ export class OpenedArchive {
   ) {
     this.#disk = disk;
     this.#events = events;
-    this.#missingExperiment = manifest.missingExperiment ?? 'older';
+    const hasExperiment = disk.stat(`${folder}/${ARCHIVE_FILES.experiment}`)?.isFile;
     this.folder = folder;
     this.story = story;
     this.path = disk.realPath(path);
@@ -62,6 +60,7 @@ export class OpenedArchive {
       scenario,
       checks: [...checks, ...corruptions],
       decided: manifest.decided,
+      missingExperiment: hasExperiment ? undefined : (manifest.missingExperiment ?? 'older'),
     };
   }
 
@@ -73,7 +72,7 @@ export class OpenedArchive {
   /** Returns the experiment, which is validated with its lists at the first call. */
   async readExperiment(task: YieldingTask): Promise<LoadedExperiment> {
     this.#experiment ??= await loadLists(
-      readExperimentFile(this.#disk, this.folder) ?? { missing: this.#missingExperiment },
+      readExperimentFile(this.#disk, this.folder) ?? { missing: this.view.missingExperiment ?? 'invalid' },
       ({ id }) =>
         this.readList(id, task).catch((error: unknown) => {
           if (error instanceof LabError) return [];

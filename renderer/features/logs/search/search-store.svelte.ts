@@ -18,10 +18,12 @@ export class SearchStore {
   }
 
   /** Shows the search dialog and starts a search, replacing any that is running. */
-  async run(text: string, topic: string | null = null): Promise<void> {
+  async run(input: string, topic: string | null = null): Promise<void> {
     const { session, source } = this.#labWindow;
     this.#discardResult();
-    this.text = text;
+    // A pasted text often brings spaces along.
+    const text = input.trim() || input;
+    this.text = input;
     this.topic = topic;
     this.isOpen = true;
     if (text === '') return;

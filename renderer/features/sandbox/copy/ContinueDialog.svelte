@@ -64,7 +64,10 @@
     <ul>
       <li>
         {t('copy.fromEnd')}
-        <button type="button" class="link" onclick={runAgain}>{t('rerunDialog.action')}</button>
+        {#if !source.view?.archive?.missingExperiment}
+          {t('copy.fromStart')}
+          <button type="button" class="link" onclick={runAgain}>{t('rerunDialog.action')}</button>
+        {/if}
       </li>
       <li>
         {t('copy.topics')}

@@ -3,8 +3,8 @@ export const copyEn = {
   'copy.action': 'Continue in the sandbox',
   'copy.description':
     'The sandbox starts with one broker and a temporary copy of the logs in the log snapshot {name}. The original file is not changed.',
-  'copy.fromEnd':
-    'You continue from the end of the run, whichever step is selected. To repeat the run from its first step:',
+  'copy.fromEnd': 'You continue from the end of the run, whichever step is selected.',
+  'copy.fromStart': 'To repeat the run from its first step:',
   'copy.topics': 'These topics are copied, with their records, markers and committed offsets:',
   'copy.clients': 'These clients are restored, but stay stopped until you restart them:',
   'copy.instances': '{name} ({count, number} instances)',

@@ -5,7 +5,8 @@ export const copyKo: Record<keyof typeof copyEn, string> = {
   'copy.action': '샌드박스에서 이어 하기',
   'copy.description':
     '로그 스냅샷 {name}의 임시 복사본으로 샌드박스를 시작합니다. 브로커는 1대이며 원본 파일은 바뀌지 않습니다.',
-  'copy.fromEnd': '어느 단계를 선택했든 실행이 끝난 시점부터 이어 합니다. 첫 단계부터 반복하려면:',
+  'copy.fromEnd': '어느 단계를 선택했든 실행이 끝난 시점부터 이어 합니다.',
+  'copy.fromStart': '첫 단계부터 반복하려면:',
   'copy.topics': '토픽(레코드, 마커, 커밋된 오프셋 포함):',
   'copy.clients': '클라이언트(재시작하기 전에는 실행되지 않음):',
   'copy.instances': '{name}(인스턴스 {count, number}개)',

@@ -4,9 +4,10 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Select from '../../../ui/controls/Select.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
+  import { addDate } from '../../logs/jump-target.ts';
   import { parseTimeBound, validateTimeRange } from './time-range.ts';
 
-  const { snapshots } = useLabWindow();
+  const { snapshots, source } = useLabWindow();
   const text = useText();
   const KINDS = ['all', '1', '5', '30', 'between'] as const;
   type Kind = (typeof KINDS)[number];
@@ -29,6 +30,11 @@
   }
 
   function applyCustomRange(): void {
+    const dayMs = source.nowMs ?? Date.now();
+    snapshots.timeRangeInputs = {
+      from: addDate(rangeInputs.from, dayMs),
+      to: addDate(rangeInputs.to, dayMs),
+    };
     const [fromMs, toMs] = [parseTimeBound(rangeInputs.from), parseTimeBound(rangeInputs.to)];
     // Do not reload the export plan while a bound is invalid.
     if (fromMs === undefined || toMs === undefined)

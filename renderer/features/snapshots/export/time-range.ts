@@ -5,10 +5,11 @@ import type { ExportTimeRange, TimeRangeInputs } from '../snapshots-store.svelte
 
 /**
  * Parses a bound as Unix time in milliseconds. Returns null if it is empty (unbounded) and undefined if it is invalid.
+ * A clock time is today's, until the picker adds the source's date to it.
  */
 export function parseTimeBound(input: string): number | null | undefined {
   if (input.trim() === '') return null;
-  const target = parseJump(input);
+  const target = parseJump(input, Date.now());
   return target?.kind === 'time' ? target.timestampMs : undefined;
 }
 

@@ -17,7 +17,7 @@
 
   const { transaction }: Props = $props();
   const labWindow = useLabWindow();
-  const { ticker, source, labStore } = labWindow;
+  const { ticker, source, cursor, labStore } = labWindow;
   const text = useText();
   const ageMs = $derived((source.nowMs ?? 0) - transaction.startedAtMs);
 </script>
@@ -39,7 +39,7 @@
     onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(transaction.transactionalId))}
   />
   <p class="prose"><TermText text={text.t('inspector.transaction.countdown')} /></p>
-{:else if source.nowMs !== null}
+{:else if source.nowMs !== null && !cursor.isPast}
   <p class="prose">{text.t('source.openAt', { time: formatDateTime(source.nowMs) })}</p>
 {/if}
 

@@ -61,6 +61,14 @@ it('keeps the producers of a topic that cannot be deleted because the broker is 
   expect(lab.processes.all()).toHaveLength(1);
 });
 
+it('does not report a producer as killed when it is removed with its topic', async () => {
+  const { calls } = await startProducer({});
+  await calls['topics.delete']({ topic: 'orders' });
+  const moments = (await calls['story.moments']({ sinceSeq: 0, process: 'A' })).value;
+  expect(moments.map(({ values }) => values['change'])).not.toContain('killed');
+  expect((await calls['story.headline']({})).moment).toMatchObject({ name: 'topicDeleted' });
+});
+
 it.each(['with', 'before'])(
   'aborts the open transaction of a producer that is removed %s its topic',
   async (when) => {

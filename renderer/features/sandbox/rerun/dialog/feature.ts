@@ -14,7 +14,7 @@ export const createRerunDialogFeature: FeatureFactory = (labWindow, { t }) => {
   return {
     overlays: [RerunDialog],
     commands: () =>
-      source.capabilities.canContinue || !session.isRemote
+      (source.capabilities.canContinue || !session.isRemote) && !source.view?.archive?.missingExperiment
         ? [{ title: t('rerunDialog.action'), hint: t('rerunDialog.hint'), icon: Repeat, run }]
         : [],
   };

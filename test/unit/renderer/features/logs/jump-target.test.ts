@@ -29,6 +29,7 @@ describe('jump targets', () => {
     const dayMs = new Date(2026, 10, 30, 23, 59).getTime();
     expect(parseJump('03:39:08.955', dayMs)).toEqual(parseJump('2026-11-30 03:39:08.955'));
     expect(parseJump('3:39', dayMs)).toEqual(parseJump('2026-11-30 03:39'));
+    expect(parseJump('2026-11-30 3:39')).toEqual(parseJump('3:39', dayMs));
     expect(parseJump('25:00', dayMs)).toBeUndefined();
     expect(parseJump('03:39')).toBeUndefined();
   });
