@@ -1,7 +1,8 @@
 import { groupBy } from '#core/base/group-by.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Task } from '#core/base/task.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -17,7 +18,7 @@ import {
 } from '#core/snapshot/source/log-snapshot.ts';
 import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
 import type { Cluster } from '../sources/cluster.ts';
-import type { ExportSource } from './export-source.ts';
+import { createLogScanner, type ExportSource } from './export-source.ts';
 import { createTransactionReader } from './transaction-reader.ts';
 
 /**
@@ -25,10 +26,8 @@ import { createTransactionReader } from './transaction-reader.ts';
  * topic's size is unknown.
  */
 const INTERNAL_TOPIC_MAX = { bytes: 256 * 1024 * 1024, offsets: 2_000_000 };
-/** The same limit for a preview, which downloads the internal topics again for each selection. */
+/** The same limit for a preview, which downloads the selected and the internal topics again for each selection. */
 const PREVIEW_MAX = { bytes: 32 * 1024 * 1024, offsets: 250_000 };
-/** The offsets on each side of a partition's LSO in which its transactional producers are looked up. */
-const PRODUCER_SEARCH_OFFSETS = 1_000;
 
 /** The dependencies of an export from a remote cluster. */
 export interface RemoteExportContext {
@@ -42,28 +41,21 @@ export interface RemoteExportContext {
 /** Prepares the export of a remote cluster. Internal topics that are unreadable or very large are omitted with a note. */
 export function createRemoteExport(context: RemoteExportContext): ExportSource & KnownTopics {
   const { cluster, platform } = context;
-  const { clock } = platform;
+  const { clock, disk } = platform;
+  /** Scans read this copy once it exists, so that no log is downloaded twice. */
+  let downloaded: FetchedSnapshot | undefined;
   return {
     topics: listSourceTopics({ present: cluster.metadata.topics() }),
     readTransactions: createTransactionReader(cluster, clock),
     getHistory: () => null,
     checks: [],
-    canPreview: (partitions) =>
-      !isTooLarge(
-        partitions.filter(({ topic }) => isCoordinatorTopic(topic)),
-        PREVIEW_MAX,
-      ),
-    async *scanLog(partition, task) {
-      const { topic, lastStableOffset } = partition;
-      const distance = isCoordinatorTopic(topic) ? Infinity : PRODUCER_SEARCH_OFFSETS;
-      const reader = await task.race(cluster.logs.openPartition(partition));
-      for await (const batch of reader.scan(
-        Math.max(reader.logStartOffset, lastStableOffset - distance),
-        task,
-      ).batches) {
-        if (batch.head.baseOffset > lastStableOffset + distance) return;
-        yield batch;
-      }
+    canPreview: (partitions) => !isTooLarge(partitions, PREVIEW_MAX),
+    scanLog(partition, task) {
+      const files = downloaded?.logs.find((log) => isSamePartition(log, partition));
+      if (files === undefined) return createLogScanner(cluster.logs)(partition, task);
+      const { logStartOffset } = partition;
+      const reader = createFileReader({ disk, files, logStartOffset, openTransactions: async () => [] });
+      return reader.scan(logStartOffset, task).batches;
     },
     async estimate(partitionFilter) {
       const { views, checks } = await selectPartitions(context, partitionFilter, new Task({ clock }));
@@ -77,7 +69,7 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource &
     async snapshot(partitionFilter, task) {
       const { views, checks } = await selectPartitions(context, partitionFilter, task);
       // The download retries while a leader is elected, so an offline partition is an error only afterwards.
-      const snapshot = await downloadPartitions(context, views, task).catch(async (error: unknown) => {
+      downloaded = await downloadPartitions(context, views, task).catch(async (error: unknown) => {
         task.throwIfCancelled();
         if (!(error instanceof LabError) || error.failure.localizable.message.key !== 'lab.readFailed')
           throw error;
@@ -88,7 +80,7 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource &
         const message = labMessage('lab.partitionOffline', { partition: partitionName(offline) });
         throw labError('CANNOT_READ', message, 'hint.exportWithoutOffline');
       });
-      return { ...snapshot, checks: [...snapshot.checks, ...checks] };
+      return { ...downloaded, checks: [...downloaded.checks, ...checks] };
     },
   };
 }

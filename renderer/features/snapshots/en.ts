@@ -162,7 +162,7 @@ export const snapshotsEn = {
   'export.names.expand': 'Show more names',
   'export.names.collapse': 'Show fewer names',
   'export.names.unavailable':
-    'The transactional IDs and consumer groups cannot be listed here, because the internal topics are too large to preview or a partition is offline. Your selection of topics still applies to the exported file.',
+    'The transactional IDs and consumer groups cannot be listed here, because the topics are too large to preview or a partition is offline. Your selection of topics still applies to the exported file.',
   'export.save': 'Save',
   'export.filter': 'Filter topics',
   'export.selectAll': 'Select all',

@@ -157,7 +157,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.names.expand': '이름 더 보기',
   'export.names.collapse': '이름 접기',
   'export.names.unavailable':
-    '내부 토픽이 너무 크거나 오프라인 파티션이 있어 트랜잭션 ID와 컨슈머 그룹을 미리 볼 수 없습니다. 토픽 선택은 내보내는 파일에 그대로 적용됩니다.',
+    '토픽이 너무 크거나 오프라인 파티션이 있어 트랜잭션 ID와 컨슈머 그룹을 미리 볼 수 없습니다. 토픽 선택은 내보내는 파일에 그대로 적용됩니다.',
   'export.save': '저장',
   'export.filter': '토픽 검색',
   'export.selectAll': '모두 선택',

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { createRemoteExport } from '#core/lab/export/remote-export.ts';
@@ -74,6 +75,27 @@ test('names the offline partitions before and after a failed export', async () =
   await expect(download()).rejects.toMatchObject({
     failure: { message: expect.stringContaining('t-0'), hint: expect.stringContaining('without its topic') },
   });
+});
+
+test('looks for the producers of a topic in its whole log, which it downloads once', async () => {
+  const { harness, remote, createSource } = await start();
+  const [log] = (await harness.settle(createSource().estimate(({ topic }) => topic === 't'))).partitions;
+  const plain = harness.producer();
+  const sends = Array.from({ length: 3_000 }, () => plain.send({ topic: 't', partition: 0, value: 'paid' }));
+  await harness.settle(Promise.all(sends));
+  await harness.startTransactionalProducer('id');
+  await harness.settle(remote.refresh());
+  const source = createSource();
+  const task = new Task({ clock: harness.platform.clock });
+  const readFirstOffset = async () => {
+    const view = remote.logs.describePartition(requireNonNull(log, 'a partition'));
+    for await (const { head } of source.scanLog(view, task)) return head.baseOffset;
+    return undefined;
+  };
+  expect(await harness.settle(readFirstOffset())).toBe(0);
+  await harness.settle(source.snapshot(() => true, task));
+  await harness.stop();
+  expect(await harness.settle(readFirstOffset())).toBe(0);
 });
 
 test('copies batches unchanged and rebuilds the transaction index', async () => {
