@@ -26,6 +26,7 @@ async function* scanRange(
   fromOffset: number,
   toOffset: number,
   task: YieldingTask,
+  bytesMax = SCAN_BYTES_MAX,
 ): AsyncGenerator<ScannedBatch> {
   const start = Math.max(fromOffset, reader.logStartOffset);
   if (start >= toOffset) return;
@@ -34,7 +35,7 @@ async function* scanRange(
     if (scanned.head.lastOffset < start) continue;
     yield scanned;
     bytes += scanned.head.size;
-    if (bytes >= SCAN_BYTES_MAX || scanned.head.lastOffset + 1 >= toOffset) return;
+    if (bytes >= bytesMax || scanned.head.lastOffset + 1 >= toOffset) return;
   }
 }
 
@@ -83,7 +84,9 @@ export async function sampleStateLog(
 ): Promise<readonly TransactionRecordView[]> {
   const reader = await source.openPartition(log);
   const records: TransactionRecordView[] = [];
-  for await (const scanned of scanRange(reader, log.logEndOffset - TAIL_OFFSETS, log.logEndOffset, task)) {
+  const end = log.logEndOffset;
+  // A limit in bytes would drop the newest records, which decide an ID's state.
+  for await (const scanned of scanRange(reader, end - TAIL_OFFSETS, end, task, Infinity)) {
     const batch = await scanned.load();
     if (!(batch instanceof RecordBatch)) continue;
     for (const record of decodeTransactionBatch(log.partition, batch, await openBoundedRecords(batch)))

@@ -590,6 +590,17 @@ simulate(
   1,
 );
 
+simulate(
+  'reads the latest state records, however large the earlier ones are',
+  async ({ createProducer, explain, lab }) => {
+    const id = 'nightly-settlement-'.repeat(1_500);
+    for (let count = 0; count < 40; count++)
+      await createProducer({ 'transactional.id': id }).initTransactions();
+    await lab.cluster.admin.releaseTransactionalId(id);
+    expect(await explain('InvalidPidMappingException')).toContain('confirmed expired');
+  },
+);
+
 simulate('shows the last states of an ID if no cause fits', async ({ begin, run }) => {
   await begin();
   const { explanation } = await run({ errorText: "transactionalId='pay-tx' ProducerFencedException" });
