@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { sendExternally } from '../support/lab/external-client.ts';
 import { test } from './lab-fixture.ts';
@@ -86,4 +87,22 @@ test('a record in a lane links to the record table and the hex view', async ({ p
   await ui.openSandbox();
   await record.dblclick();
   await expect(page.getByRole('grid', { name: 'Records of orders-1' })).toBeVisible();
+});
+
+test.describe('a log snapshot with an open transaction', () => {
+  test.use({ paths: [fileURLToPath(new URL('../fixtures/releases/0.9.0/snapshot.fence', import.meta.url))] });
+
+  test('says that the data ends only at its last position', async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    const row = page.getByRole('row', { name: /open/ }).first();
+    await page.goto(lab.url);
+    await expect(ui.button('Continue in the sandbox')).toBeVisible();
+    await ui.goTo('Logs');
+    await row.click();
+    await expect(ui.inspector).toContainText('when the recorded data ends');
+    await ui.rewindTo(Number(await ui.slider.getAttribute('max')) - 3);
+    await row.click();
+    await expect(ui.inspector).toContainText('open for');
+    await expect(ui.inspector).not.toContainText('when the recorded data ends');
+  });
 });

@@ -56,10 +56,12 @@ class Workload {
     return getPartitionLog(this.#driver.sim.lab, ORDERS.topic, ORDERS.partition);
   }
 
-  async run(): Promise<void> {
+  async run(hasLargeBatch: boolean): Promise<void> {
     const { lab } = this.#driver.sim;
     await this.#producers[0]?.initTransactions();
     for (let step = 0; step < STEPS; step++) {
+      // A page has only a slice of a batch of more than 500 records.
+      if (hasLargeBatch && step === STEPS / 2) await this.#write(1, 560, 3_000);
       await this.#act(this.#random.nextInt(10));
       await sleep(lab.clock, 600);
       this.held.set(lab.bus.seq, await this.listOffsets());
@@ -89,13 +91,12 @@ class Workload {
     await calls['topics.cleanLog'](CONFIRMED);
   }
 
-  async #write(producerIndex: number): Promise<void> {
+  async #write(producerIndex: number, count = 1 + this.#random.nextInt(14), keyCount = 40): Promise<void> {
     const producer = this.#producers[producerIndex] as KafkaProducer;
     const isTransactional = producerIndex === 0;
     if (isTransactional && this.#open.length === 0) producer.beginTransaction();
-    const count = 1 + this.#random.nextInt(14);
     const sends = Array.from({ length: count }, async (_, index) => {
-      const key = `order-${this.#random.nextInt(40)}`;
+      const key = `order-${this.#random.nextInt(keyCount)}`;
       const value = this.#random.nextInt(10) === 0 ? null : `paid ${this.written.size + index}`;
       const { offset } = await producer.send({ ...ORDERS, key, value });
       this.written.set(offset, { key, value });
@@ -168,7 +169,7 @@ test.each(SEEDS)('shows and finds the remaining records at every position of ran
   const changes: number[] = [];
   sim.lab.bus.subscribe(({ seq, type }) => type.startsWith('log.') && changes.push(seq));
   const workload = new Workload(driver, seed);
-  await sim.settle(workload.run());
+  await sim.settle(workload.run(seed % 4 === 0));
   const positions = [...changes, ...workload.held.keys(), undefined];
   for (const source of [{}, await driver.open(await driver.export())])
     for (const at of positions) await expectAgreement(driver, workload, { ...source, at });
