@@ -1,5 +1,5 @@
 /** Distinguishes segments that a broker deleted from segments that were not copied. */
-import { rmSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'pathe';
 import { expect, onTestFinished, test } from 'vitest';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
@@ -48,7 +48,7 @@ async function start() {
       const copy = createTestDirectory({ prefersMemory: true });
       onTestFinished(() => removeRecursively(copy));
       copyRecursively(lab.directory, copy, (name) => !name.includes('.lock'));
-      for (const file of omitted) rmSync(join(copy, 'orders-0', file));
+      for (const file of omitted) await rm(join(copy, 'orders-0', file));
       return diagnose((await driver.calls['opened.open']({ path: toNativePath(copy) })).id);
     },
   };
