@@ -62,6 +62,7 @@ export interface ExportArguments extends SourceArguments {
   readonly topic: readonly string[];
   readonly transactionalId: readonly string[];
   readonly includeDeletedTopics: boolean;
+  readonly includeUnsentRecords: boolean;
   /** Partition name such as `orders-0`. Requires `format` or `segment`. */
   readonly partition?: string | undefined;
   /** Parts of the snapshot to include. Empty means all. */
@@ -189,6 +190,7 @@ function toSelection(args: ExportArguments): SnapshotSelection {
   const { topic, transactionalId, from, to, part } = args;
   return {
     includesDeleted: args.includeDeletedTopics,
+    unsentRecords: args.includeUnsentRecords ? 'final' : undefined,
     topics: topic,
     transactionalIds: transactionalId,
     fromMs: from ?? null,

@@ -64,6 +64,8 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     `the creation time of ${pluralize(count, 'topic')} is unknown, so IDs and groups are selected by topic name, and can be those of an earlier topic with that name`,
   deletedTopicsOmitted: ({ count }) =>
     `${pluralize(count, 'deleted topic is', 'deleted topics are')} omitted; to include deleted topics, add --include-deleted-topics`,
+  unsentRecordsOmitted: ({ count }) =>
+    `${pluralize(count, 'record that was never sent is', 'records that were never sent are')} omitted from the lists; to include whole lists, add --include-unsent-records`,
   deletedRecordsOmitted: ({ count }) =>
     `${pluralize(count, 'partition')} stored deleted records below the log start offset; they are omitted, and a segment that also has later records is rewritten`,
   deletedRequestsOmitted: ({ count }) =>

@@ -372,6 +372,11 @@ function addExport(fencepost: Command): void {
       [],
     )
     .option('--include-deleted-topics', 'also include what the source still has of deleted topics', false)
+    .option(
+      '--include-unsent-records',
+      "also include the records of producers' lists that were never sent",
+      false,
+    )
     .addOption(
       new Option('--part <part>', 'include only this part of the log snapshot; can be repeated')
         .choices(SNAPSHOT_ARCHIVE_PARTS)

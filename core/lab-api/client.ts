@@ -17,7 +17,7 @@ interface PendingCall {
 export type EventBatchListener = (batch: EventBatch) => void | Promise<void>;
 
 const CLUSTER_AREAS =
-  /^(demo|broker|faults|consumers|producers|topics|sandbox)\.(?!(list|readList|describe|validate|choices|configs)$)/;
+  /^(demo|broker|faults|consumers|producers|topics|sandbox)\.(?!(list|readList|recentLists|describe|validate|choices|configs)$)/;
 const OTHER_CLUSTER_COMMANDS: readonly CallName[] = [
   'lab.startAfresh',
   'lab.setTransactionVersion',

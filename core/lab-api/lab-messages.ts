@@ -135,8 +135,7 @@ export const labMessage = defineMessages({
   'lab.rerun.badValue': 'The value of {key} is not valid for {process}.',
   'lab.rerun.rejected': '{process} would not start with these settings. {reason}',
   'lab.rerun.noMessage': 'No such {api} message is waiting.',
-  'lab.rerun.cutList':
-    'This run needs records that were not kept, because they were edited or removed unsent.',
+  'lab.rerun.cutList': 'This run needs records that the original never sent, and that its export left out.',
   'lab.rerun.overfull': 'The logs of the run exceeded 1 GiB, so its clients were stopped.',
   'lab.rerun.tooLong': 'The simulation took more than {seconds} seconds of CPU time.',
   'lab.rerun.exited': 'The process of the simulation ended unexpectedly ({status}).',

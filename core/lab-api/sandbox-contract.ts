@@ -20,7 +20,7 @@ import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { command, query } from './call.ts';
 import { commitMode, consumerFields, producerSettings, rate, recordTemplate } from './client-schemas.ts';
 import { integerBetween, OFFSET_MAX, sourceRef, topic, transactionalId } from './common-schemas.ts';
-import { listOrigin, listPosition } from './records/list-setting.ts';
+import { listOrigin, listPosition, type RecentList } from './records/list-setting.ts';
 import type { ListRecord } from './records/record-list.ts';
 import { RECORDED_RUN } from './story-schema.ts';
 import type { ForeignRecords, LogConfigs } from './views/cleanup-views.ts';
@@ -135,10 +135,12 @@ export const sandboxContract = {
       perSecond: optional(rate),
     }),
   ).returns<ProcessView>(),
-  /** Returns up to `count` records of a producer's list. It returns fewer if they are large, but at least one if there is any. */
-  'producers.readList': query(
-    object({ ...processRef.entries, from: listPosition, count: recordCount }),
-  ).returns<readonly ListRecord[]>(),
+  /** Returns up to `count` records of a producer's list, or of a recent one. It returns fewer if they are large, but at least one if there is any. */
+  'producers.readList': query(object({ id: string(), from: listPosition, count: recordCount })).returns<
+    readonly ListRecord[]
+  >(),
+  /** Returns the last lists that producers were given, newest first. */
+  'producers.recentLists': query(noInput).returns<readonly RecentList[]>(),
   /** Makes a producer and its other instances start their list again from the top. */
   'producers.rewindList': command(processRef).returns<ProcessView>(),
   /** Sends a null value with the key of the producer's last record. */

@@ -66,6 +66,7 @@ const selection = {
     readonly(),
   ),
   includesDeleted: optional(boolean()),
+  unsentRecords: optional(picklist(['final', 'all'])),
   transactionalIds: pipe(array(transactionalId), maxLength(LIST_ITEMS_MAX), readonly()),
   fromMs: nullable(integerBetween(0, OFFSET_MAX)),
   toMs: nullable(integerBetween(0, OFFSET_MAX)),

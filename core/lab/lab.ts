@@ -541,6 +541,7 @@ export class Lab implements LabContext {
     this.requireWritable();
     await Promise.all([this.scenarios.close(), this.lessons.close(), this.processes.clear('sandbox')]);
     this.savedRuns?.clear();
+    this.processes.lists.recent = [];
     await this.empty(() => {
       if (includeProgress) clearProgress(this.state);
     });

@@ -91,6 +91,53 @@ test('a pasted list gives the right next order after a second instance, a reload
   await expect(b.nextRecord).toContainText('next x-');
 });
 
+test('a corrected file continues with its key, asks before it sends a record again, and is offered later', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const { ui, a, editor, text, count } = await openListEditor(page, lab.url);
+  const open = (orders: readonly string[]) =>
+    editor.locator('input[type="file"]').setInputFiles({
+      name: 'orders.jsonl',
+      mimeType: 'text/plain',
+      buffer: Buffer.from(orders.join('\n')),
+    });
+  const correct = (index: number) => ORDERS.with(index, String(ORDERS[index]).replace('김서연', '박지호'));
+  await open(ORDERS);
+  await editor.getByLabel('Key', { exact: true }).click();
+  await page.getByRole('option', { name: 'orderId' }).click();
+  for (const next of ['ORD-1002', 'ORD-1003', 'ORD-1004']) {
+    await a.press('Send');
+    await expect(a.nextRecord).toHaveText(`next ${next}`);
+  }
+  await open(correct(18).slice(0, 19));
+  await expect(count).toHaveText('19 records');
+  await expect(a.nextRecord).toHaveText('next ORD-1004');
+
+  const question = editor.getByRole('alert').filter({ hasText: 'record 2, which was already sent' });
+  await text.fill(correct(1).join('\n'));
+  await expect(question).toBeVisible();
+  await text.fill(ORDERS.join('\n'));
+  await expect(count).toHaveText('20 records');
+  await expect(a.nextRecord, 'the edit was undone').toHaveText('next ORD-1004');
+
+  await open(correct(1));
+  await expect(question).toBeVisible();
+  await expectNoViolations(page, 'the question about sent records');
+  await editor.getByRole('button', { name: 'Continue with the 18 records that were not sent' }).click();
+  await expect(count).toHaveText('21 records');
+  await expect(editor.getByRole('row', { name: /^next ORD-1002/ })).toContainText('박지호');
+  await open(ORDERS.slice(1));
+  await editor.getByRole('button', { name: 'Start again from the top, with all 19' }).click();
+  await expect(editor.getByRole('row', { name: /^next ORD-1002/ })).toContainText('김서연');
+
+  await page.keyboard.press('Escape');
+  const b = await ui.addProducer();
+  await b.nextRecord.click();
+  await b.editor.getByRole('radio', { name: 'List' }).click();
+  await b.editor.getByRole('button', { name: 'orders.jsonl (19 records)' }).click();
+  await expect(b.nextRecord).toHaveText('next ORD-1002');
+});
+
 test('a paste replaces the selected part of a list that has Windows line ends', { tag: '@long' }, async ({
   page,
   lab,
@@ -114,7 +161,7 @@ test('an edit with a mistake is still in the editor after it was closed', { tag:
 }) => {
   const { ui, a, editor, text } = await openListEditor(page, lab.url);
   const { nextRecord } = a;
-  const reminder = ui.client('A').getByText('Your last edit has a mistake');
+  const reminder = ui.client('A').getByText('Your last edit is not stored');
   // Editing the pattern must not discard the list.
   await text.fill('{"orderId":1}\n{"orderId":');
   await editor.getByRole('radio', { name: 'Pattern' }).click();
@@ -257,7 +304,7 @@ test('a replaced pattern comes back, and a corrected count leaves no reminder', 
   await text.fill(ORDERS.join('\n'));
   await expect(editor.getByRole('status')).toHaveText('20 records');
   await page.keyboard.press('Escape');
-  await expect(ui.client('A').getByText('Your last edit has a mistake')).toBeHidden();
+  await expect(ui.client('A').getByText('Your last edit is not stored')).toBeHidden();
   await a.nextRecord.click();
   await choose('Pattern');
   await editor.getByRole('button', { name: 'Replace the list' }).click();
@@ -268,7 +315,7 @@ test('an edit with a mistake outlasts a reload and another lab, but not its prod
   tag: '@long',
 }, async ({ page, lab }) => {
   const { ui, a, text } = await openListEditor(page, lab.url);
-  const reminder = ui.client('A').getByText('Your last edit has a mistake');
+  const reminder = ui.client('A').getByText('Your last edit is not stored');
   const pressAndReload = (name: string) => Promise.all([page.waitForEvent('load'), ui.button(name).click()]);
   const typeMistake = async (mistake: string) => {
     await text.fill(mistake);
@@ -312,7 +359,7 @@ test('the next recipe keeps a producer whose records were edited, also just befo
   tag: '@long',
 }, async ({ page, lab }) => {
   const [ui, guide, a] = [new LabPage(page), new RecipePage(page), new ProcessCard(page, 'A')];
-  const reminder = ui.client('A').getByText('Your last edit has a mistake');
+  const reminder = ui.client('A').getByText('Your last edit is not stored');
   const text = a.editor.getByLabel('Text of the list');
   const unfinished = `${ORDERS[0]}\n{"orderId":`;
   await ui.open(lab.url);

@@ -63,6 +63,17 @@ export function findStepList({ call, input }: StepAction): ListSetting | undefin
     : undefined;
 }
 
+/** Returns steps in which each that gives a list has its `sentCount`. */
+export function withSentCounts(
+  steps: readonly ExperimentStep[],
+  countSent: (listId: string) => number,
+): ExperimentStep[] {
+  return steps.map((step) => {
+    const list = findStepList(step);
+    return list ? { ...step, sentCount: step.sentCount ?? countSent(list.id) } : step;
+  });
+}
+
 /** Returns a client's settings by their Kafka names. A setting that is not set is absent. */
 export function toProperties({ transactionalId, transactionTimeoutMs, config, consumer }: ProducerSettings): {
   readonly [key: string]: string;

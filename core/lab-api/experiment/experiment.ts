@@ -95,6 +95,8 @@ const stepFields = {
   atMs: integerBetween(0, OFFSET_MAX),
   /** Set if it launches a producer. */
   numbering: v.optional(numbering),
+  /** If it gives a list, the number of that list's first records that had been sent by the end. An export cuts the list there. */
+  sentCount: v.optional(integerBetween(0, OFFSET_MAX)),
   outcome: OUTCOME,
   /** True for a send whose outcome can include records of its producer's earlier sends. */
   hasEarlierRecords: v.optional(v.boolean()),

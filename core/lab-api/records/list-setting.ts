@@ -28,6 +28,12 @@ export const listSetting = v.object({
 });
 export type ListSetting = v.InferOutput<typeof listSetting>;
 
+/** The number of lists that the lab offers to new producers. */
+export const RECENT_LISTS_MAX = 5;
+/** A list that a producer has had. `firstLabel` names its first record. */
+export const recentList = v.object({ ...listSetting.entries, firstLabel: v.string() });
+export type RecentList = v.InferOutput<typeof recentList>;
+
 /** Returns one line of a list's file. Null stands for a record that an export left out. */
 export function formatListLine(record: ListRecord | null): string {
   return `${JSON.stringify(record)}\n`;

@@ -19,6 +19,11 @@ export type SnapshotSelection = {
   readonly topics: readonly string[];
   /** Also includes the deleted topics that the selection matches by name, by transactional ID or as a whole. */
   readonly includesDeleted?: boolean | undefined;
+  /**
+   * Also includes records of lists that were never sent: those of the lists that producers have at the end, or of all that the experiment
+   * used. Only a saved run has `all`, since those include records that the user has removed.
+   */
+  readonly unsentRecords?: 'final' | 'all' | undefined;
   /** In a resolved selection, the keys of its deleted topics. */
   readonly deletedTopics?: readonly string[] | undefined;
   /** Adds the topics that their transactions wrote to. */
@@ -33,8 +38,12 @@ export type SnapshotSelection = {
 /** The selection of all topics, without a time range. */
 export const FULL_SELECTION = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 
-/** Like `FULL_SELECTION`, with the deleted topics. */
-export const SELECTION_WITH_DELETED = { ...FULL_SELECTION, includesDeleted: true };
+/** Like `FULL_SELECTION`, with the deleted topics and the whole lists. */
+export const SELECTION_WITH_DELETED = {
+  ...FULL_SELECTION,
+  includesDeleted: true,
+  unsentRecords: 'all',
+} as const;
 
 /** The runs into which a visit is divided, each of which is saved in a file of its own: the demo's current run, and everything else. */
 export const SAVED_RUN_KINDS = ['demo', 'sandbox'] as const;
@@ -133,6 +142,8 @@ export type SnapshotCheckName =
   | 'internalTopicsUnfiltered'
   /** `count`: deleted topics are omitted. It is an error, which also has `topic`, if a listed name has no other topic. */
   | 'deletedTopicsOmitted'
+  /** `count`: these records of producers' lists were never sent, and are omitted. */
+  | 'unsentRecordsOmitted'
   /** `count`: these partitions stored records below their log start offset. Those are omitted, so one segment of each may be rewritten. */
   | 'deletedRecordsOmitted'
   /** `count`: requests are omitted from the capture, because they can contain records that DeleteRecords removed. */
@@ -200,7 +211,7 @@ export type SnapshotPlanView = {
   /** The name of the selection, and the number of steps that it keeps. */
   readonly name: RunName;
   readonly stepCount: number;
-  /** The number of records of producers' lists that have not been sent, and that a log snapshot has unless it is redacted. */
+  /** The number of records of producers' lists that have not been sent, and that `unsentRecords` can add to a log snapshot. */
   readonly unsentRecordCount: number;
   /** How much of the experiment a log snapshot has unless it is redacted, or why it has none. */
   readonly experiment: 'whole' | 'partial' | MissingReason;

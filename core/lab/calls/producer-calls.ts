@@ -77,6 +77,7 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     'producers.abort': ({ process: id }) => act(id, 'abort', (process) => process.command({ kind: 'abort' })),
     'producers.setRecords': async (input) => toView(await setRecords(lab, input)),
     'producers.readList': (input) => readListPage(lab, input),
+    'producers.recentLists': () => processes.lists.recent,
     'producers.rewindList': ({ process: id }) => {
       rewindList(lab, processes.get(id));
       return toView(processes.get(id));

@@ -115,14 +115,19 @@ function performOnClient(target: StepTarget, action: StepAction): unknown {
     const { transactionalId } = client.settings;
     return transactionalId === null ? null : handler({ transactionalId });
   }
-  if (call !== 'producers.setRecords' || input.records === undefined || 'template' in input.records)
-    return handler(own);
-  const { list, position } = input.records;
-  const records = target.lists.get(list.id) ?? [];
+  if (call !== 'producers.setRecords') return handler(own);
+  // The handler would record the edit only at the next send.
+  const { records, count, perSecond } = input;
+  if (records === undefined || 'template' in records)
+    return lab.recorder.record(intent, () =>
+      setRecords(lab, { process: client.id, records, count, perSecond }),
+    );
+  const { list, position } = records;
   const { name, reading, isCut } = list;
   return lab.recorder.record({ ...intent, listPosition: position }, async () => {
-    await setRecords(lab, { process: client.id, count: input.count, perSecond: input.perSecond });
-    await giveList(lab, client, records, { name, reading, position, ...(isCut && { isCut }) });
+    await setRecords(lab, { process: client.id, count, perSecond });
+    const origin = { name, reading, position, ...(isCut && { isCut }) };
+    await giveList(lab, client, target.lists.get(list.id) ?? [], origin);
   });
 }
 

@@ -9,6 +9,7 @@ import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { Lab } from '../lab.ts';
 import { listWaiting } from './lab-condition.ts';
 import type { Intent } from './recorder.ts';
+import { keepEdit, recordUsedEdits } from './unused-edits.ts';
 
 /** The commands on the lab's cluster that are no steps, with the reason. */
 export const UNRECORDED_COMMANDS = {
@@ -37,12 +38,18 @@ export function recordCalls(lab: Lab, handlers: LabHandlers): LabHandlers {
     (input: never) => {
       const intent = toIntent(lab, { call, input } as Command);
       const run = () => handlers[call](input);
+      if (intent) recordUsedEdits(lab, intent);
       return intent ? lab.recorder.record(intent, run) : run();
     },
   ]);
   return {
     ...handlers,
     ...Object.fromEntries(recording),
+    async 'producers.setRecords'(input) {
+      const view = await handlers['producers.setRecords'](input);
+      keepEdit(lab, input);
+      return view;
+    },
     async 'doctor.abort'(input, control) {
       await handlers['doctor.abort'](input, control);
       lab.recorder.omit('doctor');
@@ -113,13 +120,6 @@ function toClientIntent(lab: Lab, command: Command): Intent | undefined {
     // The producer keeps its records.
     const { template: _, ...settings } = omitLabFields(input.settings);
     return forClient(lab, { call, input: { ...input, settings } });
-  }
-  if (call === 'producers.setRecords') {
-    const { records, ...others } = input;
-    if (records === undefined || 'template' in records)
-      return forClient(lab, { call, input: { ...others, ...(records && { records }) } });
-    const intent = forClient(lab, { call, input: others });
-    return intent && { ...intent, listPosition: records.position ?? 0 };
   }
   const action = command as StepAction;
   return input !== null && 'process' in input ? forClient(lab, action as ClientAction) : { action };

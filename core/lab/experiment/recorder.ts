@@ -13,11 +13,11 @@ import {
   findLaunched,
   findStepList,
   mergeRefreshed,
+  withSentCounts,
 } from '#core/lab-api/experiment/experiment-clients.ts';
-import { addOutcomes, isSameOutcome, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
+import { addOutcomes, NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import type { StepAction, StepCall, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import { LIST_TOPICS_MAX } from '#core/lab-api/records/list-setting.ts';
 import type { ProcessView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { toLabelIndex } from '../clients/producers/process-manager.ts';
@@ -34,8 +34,6 @@ import {
 } from './lab-condition.ts';
 import { type OutcomeListener, OutcomeTracker } from './outcome-tracker.ts';
 import { dateTopics, listClientTopics, listTopicNames, mergeTopics, toCreation } from './step-topics.ts';
-
-type OwnRecords = StepInput<'producers.setRecords'>['records'];
 
 /** A command that is about to run. */
 export interface Intent {
@@ -104,16 +102,17 @@ export class Recorder {
 
   /** Returns the steps so far. After `close`, it returns those at that time. */
   read(): Experiment {
-    const { cluster } = this.#lab;
+    const { cluster, processes } = this.#lab;
     if (!this.#isClosed) this.#endStep();
     // Letters are given in order.
     const setUp = this.#setUp.toSorted(
       (a, b) => toLabelIndex(a.started[0] ?? '') - toLabelIndex(b.started[0] ?? ''),
     );
+    const steps = [...setUp, ...this.#steps].flatMap((step) => (this.#running.has(step) ? [] : { ...step }));
     return {
       brokerCount: cluster.control?.brokers().length === 3 ? 3 : 1,
       transactionVersion: this.#start?.transactionVersion ?? 2,
-      steps: [...setUp, ...this.#steps].flatMap((step) => (this.#running.has(step) ? [] : { ...step })),
+      steps: withSentCounts(steps, (id) => processes.lists.sentCounts.get(id) ?? 0),
       omissions: [...this.#omissions],
       countsReceived: true,
     };
@@ -145,6 +144,13 @@ export class Recorder {
       this.#running.delete(step);
       finish(null);
     }
+  }
+
+  /** Adds a step whose command has already run. */
+  add(intent: Intent): void {
+    const step = this.#begin(intent);
+    this.listener?.onStep(step, Promise.resolve([]));
+    this.#complete(step, intent, undefined, this.#listTopicIds());
   }
 
   /** Returns the clients that are still at work, or undefined if the lab has settled. Without any, a command has yet to return. */
@@ -377,32 +383,12 @@ export class Recorder {
     this.#setUpTopics(step);
     const held = findStepList(step);
     if (held) processes.lists.heldIds.add(held.id);
-    this.#fold(step);
-    return ids;
-  }
-
-  /** Makes one step of consecutive edits of a producer's records, and takes a version that no client has used as the first. */
-  #fold(step: OpenStep): void {
-    const previous = this.#steps.at(-1) === step ? this.#steps.at(-2) : undefined;
+    // A version that no client has used is taken as the first.
     if (step.call === 'lab.setTransactionVersion' && this.#start && this.tracker.clients.size === 0) {
       this.#start.transactionVersion = step.input.transactionVersion;
       this.#remove(step);
     }
-    if (step.call !== 'producers.setRecords' || previous?.call !== step.call) return;
-    const {
-      process,
-      records = previous.input.records,
-      count = previous.input.count,
-      perSecond = previous.input.perSecond,
-    } = step.input;
-    const isReplaced = records !== previous.input.records && previous.input.records !== undefined;
-    const needsPrevious = isReplaced && buildsOn(records, previous.input.records);
-    const hasOutcome = previous.outcome.records.length > 0 || !isSameOutcome(previous.outcome, NO_OUTCOME);
-    if (previous.input.process !== process || needsPrevious || hasOutcome) return;
-    if (isReplaced) this.#lab.processes.lists.heldIds.delete(findStepList(previous)?.id ?? '');
-    previous.input = { process, records, count, perSecond };
-    previous.topics = mergeTopics(previous.topics, step.topics);
-    this.#remove(step);
+    return ids;
   }
 
   /** Gives a step's time back to the one before it. */
@@ -466,14 +452,4 @@ function withGivenNames(
       return { ...settings, topic, transactionalId };
     }),
   };
-}
-
-/** Returns true if an edit cannot take the place of the one before it, which got to its position in a list, or can have created another topic. */
-function buildsOn(edited: OwnRecords, earlier: OwnRecords): boolean {
-  const getPosition = (records: OwnRecords) => (records && 'position' in records ? records.position : 0);
-  const topics = listNamedTopics(edited ?? {});
-  return (
-    ![0, getPosition(earlier)].includes(getPosition(edited)) ||
-    listNamedTopics(earlier ?? {}).some((topic) => !topics.includes(topic))
-  );
 }

@@ -170,14 +170,12 @@ export class SnapshotService {
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined, history }, range);
     const sandbox = await selectSandbox({ ...source, experiment }, selected, history, scope);
-    let unsentRecordCount = 0;
-    for await (const { unsentCount } of sandbox.lists) unsentRecordCount += unsentCount;
     return {
       selection: selected.selection,
       topicKeys: selected.choice.selected.map(({ key }) => key),
       partitions: logs.partitions,
       name: nameRun(kept),
-      unsentRecordCount,
+      unsentRecordCount: sandbox.unsentCount,
       experiment:
         'missing' in sandbox.experiment
           ? sandbox.experiment.missing

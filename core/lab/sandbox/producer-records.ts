@@ -5,6 +5,7 @@ import { formatRecordName } from '#core/format/record-content.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { toPatternKey } from '#core/lab-api/record-template.ts';
+import { countSharedRecords } from '#core/lab-api/records/compare-lists.ts';
 import { LIST_TOPICS_MAX, type ListSetting, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
 import { countRecordBytes, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
@@ -12,7 +13,6 @@ import type { ProcessView, ProducerSettings, RecordTemplate } from '#core/lab-ap
 import { readListFile } from '#core/snapshot/archive/list-file.ts';
 import { Checkpoint } from '../clients/producers/checkpoint.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
-import type { AutoSettings } from '../clients/producers/producer-messages.ts';
 import { decodeData } from '../clients/producers/producer-plan.ts';
 import type { FileTransfers } from '../export/file-transfers.ts';
 import type { Lab } from '../lab.ts';
@@ -36,9 +36,12 @@ export async function readProducerList(
 /** Implements `producers.readList`. */
 export async function readListPage(
   lab: Lab,
-  { process, from, count }: InputOf<'producers.readList'>,
+  { id, from, count }: InputOf<'producers.readList'>,
 ): Promise<readonly ListRecord[]> {
-  const records = (await readProducerList(lab, lab.processes.get(process).settings)) ?? [];
+  const { lists } = lab.processes;
+  const known = [...lab.processes.all().map(({ settings }) => settings.list), ...lists.recent];
+  const list = known.find((each) => each?.id === id);
+  const records = list ? await lists.load(list) : [];
   let bytes = 0;
   return records.slice(from, from + count).filter((record, index) => {
     bytes += countRecordBytes(record);
@@ -51,8 +54,11 @@ export function labelNextRecord({ processes }: LabContext, view: ProcessView): P
   const { list, settings } = view;
   const next = list && settings.list && processes.lists.find(settings.list.id)?.[list.position];
   if (!next) return view;
-  const parts = { key: preview(decodeData(next.key)), value: preview(decodeData(next.value)) };
-  return { ...view, list: { ...list, nextLabel: formatRecordName(parts) } };
+  return { ...view, list: { ...list, nextLabel: toLabel(next) } };
+}
+
+function toLabel({ key = null, value = null }: Partial<ListRecord> = {}): string {
+  return formatRecordName({ key: preview(decodeData(key)), value: preview(decodeData(value)) });
 }
 
 /** Gives a pattern to a producer and its other instances. Throws the errors of `prepareTopics`. */
@@ -61,7 +67,10 @@ export async function setPattern(lab: Lab, process: LabProcess, template: Record
   // The same pattern stays with the topics that have its records.
   const isSame = toPatternKey(template) === toPatternKey(process.settings.template);
   const recordTopics = isSame ? process.settings.recordTopics : undefined;
-  assign(lab, process, 0, { template, list: undefined, recordTopics });
+  // The checkpoint stays, because the editor can bring the list back.
+  for (const each of lab.processes.listInstances(process))
+    each.setRecords(0, each.listCheckpoint, { template, list: undefined, recordTopics });
+  lab.processes.pruneLists();
 }
 
 /** Gives an uploaded list to a producer and its other instances. @throws {LabError} BAD_INPUT, or the errors of `prepareTopics`. */
@@ -92,15 +101,43 @@ export async function giveList(
   // Load the current list to compare it with the new one. A corrupt list can still be replaced.
   await readProducerList(lab, process.settings).catch(() => undefined);
   await lists.add(records, (id) => {
-    const formerId = process.settings.list?.id;
-    if (formerId) lists.sent.replace({ id: formerId, records: lists.find(formerId) ?? [] }, { id, records });
-    assign(lab, process, Math.min(position, records.length), {
-      template: undefined,
-      list: { id, count: records.length, topics: listRecordTopics(records), ...origin },
-      // An edited list still has the records that were sent.
-      recordTopics: position > 0 ? markFormerTopics(lab, process, records.slice(0, position)) : undefined,
-    });
+    const list = { id, count: records.length, topics: listRecordTopics(records), ...origin };
+    lists.offer({ ...list, firstLabel: toLabel(records[0]) }, process.settings.list?.id);
+    assignList(lab, process, list, records, position);
   });
+}
+
+/** No instance continues after a record that the edit has changed, so every record before a position in a list has been sent. */
+function assignList(
+  lab: Lab,
+  process: LabProcess,
+  list: ListSetting,
+  records: readonly ListRecord[],
+  wantedPosition: number,
+): void {
+  const { settings, listCheckpoint } = process;
+  const former = settings.list && lab.processes.lists.find(settings.list.id);
+  const sharedCount = former ? countSharedRecords(former, records) : records.length;
+  const position = Math.min(wantedPosition, sharedCount);
+  const editedId = position > 0 ? settings.list?.id : undefined;
+  // After an edit, a restart still sends again what was not committed.
+  const committed = Math.min(editedId ? sharedCount : position, listCheckpoint.decided);
+  const checkpoint =
+    editedId && committed === listCheckpoint.decided
+      ? listCheckpoint
+      : new Checkpoint(settings.transactionalId === null ? position : committed);
+  // An edited list still has the records that were sent.
+  const recordTopics = position > 0 ? markFormerTopics(lab, process, records.slice(0, position)) : undefined;
+  for (const each of lab.processes.listInstances(process)) {
+    // Each instance has its own place, and one that sends by itself has moved on since the window read it.
+    const keepsPlace = editedId && each.settings.list?.id === editedId && each.listPosition <= sharedCount;
+    each.setRecords(keepsPlace ? undefined : position, checkpoint, {
+      template: undefined,
+      list,
+      recordTopics,
+    });
+  }
+  lab.processes.pruneLists();
 }
 
 /** Returns the topics of a producer's list, and marks those that got records which an edit gives to another topic. */
@@ -118,29 +155,6 @@ export function rewindList({ processes }: Lab, process: LabProcess): void {
   const checkpoint = new Checkpoint();
   for (const each of processes.listInstances(process))
     if (each.settings.list?.id === process.settings.list?.id) each.setRecords(0, checkpoint);
-}
-
-function assign(
-  { processes }: Lab,
-  process: LabProcess,
-  position: number,
-  changes: Partial<AutoSettings>,
-): void {
-  const { settings, listCheckpoint } = process;
-  const count = changes.list?.count ?? 0;
-  const editedId = position > 0 ? settings.list?.id : undefined;
-  // After an edit, a restart still sends again what was not committed.
-  const committed = Math.min(editedId ? count : position, listCheckpoint.decided);
-  const checkpoint =
-    editedId && committed === listCheckpoint.decided
-      ? listCheckpoint
-      : new Checkpoint(settings.transactionalId === null ? position : committed);
-  for (const each of processes.listInstances(process)) {
-    // Each instance has its own place, and one that sends by itself has moved on since the window read it.
-    const keepsPlace = editedId && each.settings.list?.id === editedId && each.listPosition <= count;
-    each.setRecords(keepsPlace ? undefined : position, checkpoint, changes);
-  }
-  processes.pruneLists();
 }
 
 /** Loads a producer's list before its launch, and creates the topics that its records name. Throws the errors of `prepareTopics`. */

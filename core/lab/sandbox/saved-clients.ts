@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
 import type { EventType, Json } from '#core/events/events.ts';
 import { PROCESS_LABEL } from '#core/lab-api/process-id.ts';
-import { listPosition } from '#core/lab-api/records/list-setting.ts';
+import { listPosition, RECENT_LISTS_MAX, recentList } from '#core/lab-api/records/list-setting.ts';
 import { NUMBERED_IDS_MAX } from '../clients/producers/record-numbers.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
 import type { LabContext } from '../runs/lab-context.ts';
@@ -31,6 +31,8 @@ const NUMBERS = v.pipe(
 );
 const LETTERS_KEY = 'letterCounts';
 const LETTERS = v.pipe(v.array(v.tuple([v.string(), COUNT])), v.maxLength(NUMBERED_IDS_MAX));
+const RECENT_KEY = 'recentLists';
+const RECENT = v.pipe(v.array(recentList), v.maxLength(RECENT_LISTS_MAX));
 const SAVE_TRIGGERS = new Set<EventType>([
   'process.configured',
   'process.stateChanged',
@@ -55,6 +57,7 @@ export function restoreClients(
     settings: parseClientSettings(client.settings),
   }));
   processes.lists.directory = directory;
+  processes.lists.recent = state.read(RECENT_KEY, RECENT) ?? [];
   for (const { settings, ...client } of stored) if (settings) processes.addStopped({ ...client, settings });
   const isComplete = state.isLoaded && state.corruption === null && stored.every(({ settings }) => settings);
   if (!isComplete) processes.lists.spareUnused(stored.map(({ settings }) => settings?.list?.id));
@@ -78,6 +81,7 @@ export function restoreClients(
         .list()
         .map(([id, number, series]) => (isFinal && series ? [id, number, series] : [id, number])),
     );
+    store(RECENT_KEY, processes.lists.recent);
     store(LETTERS_KEY, recordNumbers.listLetterCounts());
     const clients = processes
       .all()

@@ -85,7 +85,7 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
 
 /** Returns a list of the lab's experiment or of its base. */
 async function readList({ rerun, processes }: LabContext, list: ListSetting) {
-  return rerun?.plan.comparison?.base.lists.get(list.id) ?? processes.loadKeptRecords(list);
+  return rerun?.plan.comparison?.base.lists.get(list.id) ?? processes.lists.load(list);
 }
 
 async function readStory(

@@ -1,6 +1,8 @@
 import type { Platform } from '#core/base/platform.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
+import type { Experiment } from '#core/lab-api/experiment/experiment.ts';
+import { withSentCounts } from '#core/lab-api/experiment/experiment-clients.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { listDrawnTopics } from '#core/lab-api/run-name.ts';
@@ -71,13 +73,25 @@ export async function createOpenedSource(
     async readExperiment(task) {
       const loaded = (await opened.archive?.readExperiment(task)) ?? { missing: 'empty' };
       if ('missing' in loaded) return loaded;
-      return { experiment: loaded.experiment, readList: async ({ id }) => loaded.lists.get(id) ?? [] };
+      const { experiment, lists } = loaded;
+      const steps = withSentCounts(experiment.steps, (id) =>
+        findFurthestPosition(id, experiment, whole?.history),
+      );
+      return { experiment: { ...experiment, steps }, readList: async ({ id }) => lists.get(id) ?? [] };
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) =>
       past ? readTransactionRecords(past, id, task) : opened.readTransactionRecords(id, task),
     prepareExport: ({ codecs }) => createOpenedExport(platform, codecs, opened),
   };
+}
+
+/** Version 0.10.0 stored no `sentCount`. Only its steps moved a producer back in a list, so the positions between them are enough. */
+function findFurthestPosition(listId: string, { steps }: Experiment, history: History | undefined): number {
+  return [...steps.map(({ seq }) => seq), PRESENT]
+    .flatMap((at) => history?.processes.list(at) ?? [])
+    .filter(({ settings }) => settings.list?.id === listId)
+    .reduce((furthest, { listPosition }) => Math.max(furthest, listPosition?.next ?? 0), 0);
 }
 
 function toRecordedCluster(

@@ -45,6 +45,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   internalTopicsUnfiltered: {},
   selectedByName: { count: number },
   deletedTopicsOmitted: { count: number },
+  unsentRecordsOmitted: { count: number },
   deletedRecordsOmitted: { count: number },
   deletedRequestsOmitted: { count: number },
   notFilterable: { file: text, bytes: number },

@@ -3,9 +3,10 @@ import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { toPatternKey } from '#core/lab-api/record-template.ts';
 import type { ProducerSettings, RecordTopic } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotHistory } from '../archive/write-archive.ts';
+import type { ResolvedSelection } from '../source/resolve-selection.ts';
 import { isDeletedSince } from './deleted-records.ts';
 import { omitContents } from './narrow-history.ts';
-import type { SourceTopic, TopicChoice } from './topic-choice.ts';
+import type { SourceTopic } from './topic-choice.ts';
 
 type RecordSettings = Pick<ProducerSettings, 'template' | 'list' | 'recordTopics'>;
 type Configured = LabEvent<'process.configured'>;
@@ -16,7 +17,10 @@ type Configured = LabEvent<'process.configured'>;
  *   those of the producer's other instances, do not name that topic.
  * - One that was replaced without being sent. The editor stores every edit, also before the user has chosen the topic.
  */
-export function omitPrivateSettings(history: SnapshotHistory, choice: TopicChoice): SnapshotHistory {
+export function omitPrivateSettings(
+  history: SnapshotHistory,
+  { choice, unsentRecords }: ResolvedSelection,
+): SnapshotHistory {
   const { baseline, events } = history;
   const all = [...baseline, ...events].sort((a, b) => a.seq - b.seq);
   const withRecords = all.filter(
@@ -26,7 +30,7 @@ export function omitPrivateSettings(history: SnapshotHistory, choice: TopicChoic
   const selected = new Set<SourceTopic | undefined>(choice.selected);
   const isOmitted = (topic: RecordTopic) =>
     isDeletedSince(history, topic, 0) || !selected.has(choice.find(topic.name, { atMs: topic.createdAtMs }));
-  const used = findUsedSettings(all);
+  const used = findUsedSettings(all, unsentRecords !== undefined);
   const hasMoved = ({ data }: Configured) => data.recordTopics?.slice(1).some(isOmitted);
   const omitted = new Set<AnyEvent>(
     [...groupBy(withRecords, ({ data }) => toRecordsKey(data)).values()]
@@ -57,9 +61,9 @@ function toRecordsKey({ template, list, recordTopics: [first] = [] }: RecordSett
   return JSON.stringify([list?.id ?? toPatternKey(template), first?.name, first?.createdAtMs]);
 }
 
-/** Returns the settings with which a producer sent a record, and those that the producers still have. */
-function findUsedSettings(events: readonly AnyEvent[]): ReadonlySet<AnyEvent> {
-  const present = new Map<string, AnyEvent>();
+/** Returns the settings with which a producer sent a record, and those that the producers still have, unless their list is left out. */
+function findUsedSettings(events: readonly AnyEvent[], hasUnsentRecords: boolean): ReadonlySet<AnyEvent> {
+  const present = new Map<string, Configured>();
   const pending = new Map<string, number>();
   const sent: AnyEvent[] = [];
   for (const event of events) {
@@ -68,9 +72,10 @@ function findUsedSettings(events: readonly AnyEvent[]): ReadonlySet<AnyEvent> {
     else if (type === 'process.removed') present.delete(data.process);
     else if (type === 'process.counted') {
       const settings = present.get(data.process);
-      if (settings && data.pendingRecords > (pending.get(data.process) ?? 0)) sent.push(settings);
+      if (settings && (data.listPosition?.next || data.pendingRecords > (pending.get(data.process) ?? 0)))
+        sent.push(settings);
       pending.set(data.process, data.pendingRecords);
     }
   }
-  return new Set([...sent, ...present.values()]);
+  return new Set([...sent, ...[...present.values()].filter(({ data }) => hasUnsentRecords || !data.list)]);
 }

@@ -150,8 +150,10 @@ class StepSelector {
       ? [...(restored.launchTopics ?? []), ...listSharedTopics(history, restored)]
       : [];
     const all = [...topics, ...earlier.map((topic) => ({ ...topic, seq: 0 }))];
-    const hasDeleted = ({ seq, hasContents, isNeeded }: (typeof records)[number]) =>
-      hasContents && isNeeded && all.some((topic) => isDeletedSince(history, topic, restored ? 0 : seq));
+    const hasDeleted = ({ seq, hasContents, sends }: (typeof records)[number]) =>
+      hasContents &&
+      sends.size > 0 &&
+      all.some((topic) => isDeletedSince(history, topic, restored ? 0 : seq));
     return (
       start.seq < this.#sinceSeq || !all.every((topic) => this.#isSelected(topic)) || records.some(hasDeleted)
     );
@@ -278,14 +280,14 @@ function isEmptyEdit({ call, input }: ExperimentStep): boolean {
 
 /**
  * Returns a step's input with only the exported clients and topics. It also removes credentials, and
- * each pattern or list that was replaced without being sent.
+ * each pattern or list that was not sent from.
  */
 function narrowInput(
   { step: { call, input, started }, given }: TracedStep,
   hasClient: (letter: string) => boolean,
   hasTopic: (topic: string) => boolean,
 ): ExperimentStep['input'] {
-  const isNeeded = (letter = '') => given.get(letter)?.isNeeded || given.get(letter)?.hasContents === false;
+  const isNeeded = (letter = '') => given.get(letter)?.sends.size || given.get(letter)?.hasContents === false;
   const narrow = <Settings extends ProducerSettings>(settings: Settings, index = 0): Settings => ({
     ...settings,
     config: omitSecrets(settings.config),

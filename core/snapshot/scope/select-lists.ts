@@ -1,7 +1,8 @@
 /** Decides which records of the producers' lists an export may have. */
 import { groupBy } from '#core/base/group-by.ts';
 import type { LabEvent } from '#core/events/event-bus.ts';
-import type { ExperimentView } from '#core/lab-api/experiment/experiment.ts';
+import type { Experiment, ExperimentView } from '#core/lab-api/experiment/experiment.ts';
+import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
 import { LIST_ID, type ListSetting } from '#core/lab-api/records/list-setting.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { RecordTopic } from '#core/lab-api/views/lab-views.ts';
@@ -13,6 +14,7 @@ import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts'
 import { isDeletedSince } from './deleted-records.ts';
 import type { NameScope } from './names.ts';
 import { selectExperiment } from './select-experiment.ts';
+import { traceClients } from './trace-clients.ts';
 
 /** Returns the records of a list, with null for each one that must stay out of exports, or none if the source no longer has it. */
 export type ReadList = (list: ListSetting) => Promise<readonly (ListRecord | null)[]>;
@@ -34,7 +36,7 @@ interface Holder {
 }
 
 /**
- * Returns the experiment and the lists that an export has.
+ * Returns the experiment and the lists that an export has, and the number of records that the producers' last lists have not sent.
  * @param history The source's history, before the scope is applied.
  */
 export async function selectSandbox(
@@ -45,13 +47,57 @@ export async function selectSandbox(
 ) {
   const experiment = await loadLists(selectExperiment(view, selected, history, scope), readList);
   const used = 'lists' in experiment ? experiment.lists : new Map<string, never>();
-  return { experiment, lists: selectLists({ readList, used, omittedLogs }, selected, history, scope) };
+  const holders = history ? listHolders(history, selected.selection) : [];
+  const select = () => selectLists({ readList, used, holders, omittedLogs }, selected, history, scope);
+  const sent = findSent('experiment' in experiment ? experiment.experiment : undefined, holders);
+  const isFinal = (id: string) => holders.some(({ list }) => list.id === id);
+  let unsentCount = 0;
+  // The lists are read twice, so that they are not all in memory at once.
+  for await (const { id, records } of select())
+    if (isFinal(id)) unsentCount += records.slice(sent.counts.get(id)).filter(Boolean).length;
+  async function* cutLists(): AsyncGenerator<ExportedList, void> {
+    const { unsentRecords } = selected;
+    for await (const list of select()) {
+      const isWhole = unsentRecords === 'all' || (unsentRecords === 'final' && isFinal(list.id));
+      const kept = isWhole ? list : omitUnsent(list, sent);
+      if (used.has(list.id) || kept.records.some(Boolean)) yield kept;
+    }
+  }
+  return { experiment, unsentCount, lists: cutLists() };
+}
+
+/** Returns how many first records of each list were sent, and the lists from which a tombstone took its key. */
+function findSent(experiment: Experiment | undefined, holders: readonly Holder[]) {
+  const counts = new Map<string, number>();
+  const keyedIds = new Set<string>();
+  const add = (id: string, count = 0) => counts.set(id, Math.max(count, counts.get(id) ?? 0));
+  for (const { list, position } of holders) add(list.id, position);
+  for (const run of [experiment, experiment?.base?.experiment])
+    for (const { step, given } of traceClients(run?.steps ?? [])) {
+      const id = findStepList(step)?.id;
+      if (id) add(id, step.sentCount);
+      if (id && [...given.values()].some(({ sends }) => sends.has('producers.sendTombstone')))
+        keyedIds.add(id);
+    }
+  return { counts, keyedIds };
+}
+
+/** Before a list's first record is sent, a tombstone has its key. */
+function omitUnsent({ id, records }: ExportedList, sent: ReturnType<typeof findSent>): ExportedList {
+  const count = sent.counts.get(id) ?? 0;
+  const [first] = records;
+  const tombstone = first && sent.keyedIds.has(id) ? { ...first, value: null, headers: [] } : null;
+  return {
+    id,
+    records: records.map((record, index) => (index < count ? record : index === 0 ? tombstone : null)),
+  };
 }
 
 interface ListSource {
   readonly readList: ReadList;
   /** The experiment's lists by ID. */
   readonly used: ReadonlyMap<string, ExportedList['records']>;
+  readonly holders: readonly Holder[];
   readonly omittedLogs: readonly string[];
 }
 
@@ -60,11 +106,11 @@ interface ListSource {
  * it can have gone to is exported with its log, and has lost nothing to DeleteRecords since. Nothing records where each one was stored.
  */
 async function* selectLists(
-  { readList, used, omittedLogs }: ListSource,
+  { readList, used, holders: present, omittedLogs }: ListSource,
   { selection, choice }: ResolvedSelection,
   history: SnapshotHistory | null,
   scope: NameScope | null | undefined,
-): AsyncGenerator<ExportedList & { readonly unsentCount: number }, void> {
+): AsyncGenerator<ExportedList, void> {
   if (history === null || !hasPart(selection, 'logs') || !hasPart(selection, 'timeline')) return;
   const isExported = (named: RecordTopic, seq: number): boolean => {
     const topic = choice.find(named.name, { atMs: named.createdAtMs });
@@ -77,14 +123,7 @@ async function* selectLists(
   };
   const isInScope = ({ configured: { data } }: Holder) =>
     !scope || (scope.allows(['process', data.process]) && scope.allows(['topic', data.topic]));
-  const present = listHolders(history, selection);
-  const toExported = (id: string, records: ExportedList['records']) => {
-    const positions = present.flatMap(({ list, position }) => (list.id === id ? position : []));
-    // The unsent records of a replaced list are also in its producer's present one, where they are counted.
-    const sentCount = positions.length > 0 ? Math.max(...positions) : records.length;
-    return { id, records, unsentCount: records.slice(sentCount).filter(Boolean).length };
-  };
-  for (const [id, records] of used) yield toExported(id, records);
+  for (const [id, records] of used) yield { id, records };
   for (const [id, holders] of groupBy(present, ({ list }) => list.id)) {
     if (used.has(id)) continue;
     const { list } = holders.find(isInScope) ?? {};
@@ -101,7 +140,7 @@ async function* selectLists(
     const records = (await readList(list)).map((record) =>
       record && isAllowed.get(record.topic) ? record : null,
     );
-    if (records.some(Boolean)) yield toExported(id, records);
+    if (records.some(Boolean)) yield { id, records };
   }
 }
 

@@ -1,6 +1,7 @@
 /** Follows the clients of an experiment through its steps, to find the topics, patterns and lists that each has had. */
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import { isSend, listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
+import type { StepCall } from '#core/lab-api/experiment/step-inputs.ts';
 import { DEFAULT_TEMPLATE, listNamedTopics, toPatternKey } from '#core/lab-api/record-template.ts';
 import type { DatedTopic, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 
@@ -14,8 +15,8 @@ export interface TracedRecords {
   /** False for the default pattern. */
   readonly hasContents: boolean;
   readonly holders: Set<TracedClient>;
-  /** True if a record of it was sent, or a client has it at the end. */
-  isNeeded: boolean;
+  /** The kinds of steps that sent from it. An auto-send counts as `producers.startAuto`. */
+  readonly sends: Set<StepCall>;
 }
 
 /** One client. Its letter can later belong to another. */
@@ -40,7 +41,7 @@ export function traceClients(steps: readonly ExperimentStep[]): readonly TracedS
   const starts = listClients(steps);
   const clients = new Map<string, TracedClient>();
   const present = new Set<TracedClient>();
-  const traced = steps.map((step, index): TracedStep => {
+  return steps.map((step, index): TracedStep => {
     const { call, input, seq } = step;
     const actors = listActors(step).flatMap((letter) => clients.get(letter) ?? []);
     const [actor] = actors;
@@ -70,15 +71,10 @@ export function traceClients(steps: readonly ExperimentStep[]): readonly TracedS
     const automatic = step.outcome.records.flatMap((row) =>
       row.isUncounted && row.count > 0 ? (clients.get(row.process) ?? []) : [],
     );
-    markNeeded([...(isSend(step) ? actors : []), ...automatic]);
+    for (const { records } of automatic) records.at(-1)?.sends.add('producers.startAuto');
+    if (isSend(step)) actor?.records.at(-1)?.sends.add(call);
     return { step, clients: new Map(clients), given };
   });
-  markNeeded([...present]);
-  return traced;
-}
-
-function markNeeded(clients: readonly TracedClient[]): void {
-  for (const records of clients.flatMap((client) => client.records.slice(-1))) records.isNeeded = true;
 }
 
 function createRecords(seq: number, { template, list }: Pick<ProducerSettings, 'template' | 'list'>) {
@@ -87,7 +83,7 @@ function createRecords(seq: number, { template, list }: Pick<ProducerSettings, '
     seq,
     hasContents: isOwnPattern || list !== undefined,
     holders: new Set<TracedClient>(),
-    isNeeded: false,
+    sends: new Set<StepCall>(),
   };
 }
 

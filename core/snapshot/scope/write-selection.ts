@@ -31,11 +31,15 @@ export async function writeSelection(
   const logs = { partitions: contents.snapshot.partitions, scanLog };
   const scope = (await findScope(selected, { logs, history: contents.history }, task)) ?? undefined;
   let { snapshot, history } = contents;
-  history &&= omitPrivateSettings(history, choice);
+  history &&= omitPrivateSettings(history, selected);
   history &&= await omitDeletedContents(history, choice, new Redactor(codecs, random), task);
   if (history && scope) history = await narrowHistory(history, scope, task);
   // A source that was itself filtered already has this check.
   const checks = contents.checks.filter(({ check }) => !scope || check !== 'internalTopicsRewritten');
+  const { unsentCount: count = 0, ...experiment } =
+    (sandbox && (await selectSandbox(sandbox, selected, contents.history, scope))) ?? {};
+  if (count > 0 && !selected.unsentRecords && !redact)
+    checks.push({ check: 'unsentRecordsOmitted', outcome: 'note', params: { count } });
   const directory = target.createTempDirectory();
   try {
     if (hasPart(selection, 'logs')) {
@@ -48,7 +52,7 @@ export async function writeSelection(
       selection,
       scope,
       history,
-      ...(sandbox && (await selectSandbox(sandbox, selected, contents.history, scope))),
+      ...experiment,
       snapshot,
       checks: [...selected.checks, ...checks],
     });

@@ -31,7 +31,7 @@ export interface RunSelection extends Pick<NameSelection, 'start' | 'ownsEvent'>
   hasTopic(topic: SourceTopic): boolean;
 }
 
-export interface ResolvedSelection {
+export interface ResolvedSelection extends Pick<SnapshotSelection, 'unsentRecords'> {
   /** Null if the whole source is selected. */
   readonly filter: NameSelection | null;
   /** The selection with the names of its topics, including those that its transactional IDs wrote to. */
@@ -62,7 +62,7 @@ export function hasPart({ parts }: Pick<SnapshotSelection, 'parts'>, part: Snaps
  * topics, and keeps the filter of a source that is itself a log snapshot. Internal topics always match.
  */
 export async function resolveSelection(
-  { includesDeleted, ...selection }: SnapshotSelection,
+  { includesDeleted, unsentRecords, ...selection }: SnapshotSelection,
   known: KnownTopics,
 ): Promise<ResolvedSelection> {
   const { run, exportedSelection } = known;
@@ -98,6 +98,7 @@ export async function resolveSelection(
       toMs: selection.toMs ?? exportedSelection?.toMs ?? null,
       ...(deletedTopics.length > 0 && { deletedTopics }),
     },
+    unsentRecords,
     filter,
     choice,
     partitionFilter: ({ topic }) => isTopicSelected(topic) && !choice.isNamesake(topic, { seq: Infinity }),

@@ -79,7 +79,7 @@ export const sandboxEn = {
   'compose.autoStopped': 'Typing turned auto-send off, so that no unfinished record is sent.',
   'compose.restartAuto': 'Turn it on again',
   'compose.listStays': 'The producer keeps its list until you enter another one or choose Pattern.',
-  'compose.hasDraft': 'Your last edit has a mistake and is not stored. The records are unchanged.',
+  'compose.hasDraft': 'Your last edit is not stored. Open the editor to see why. The records are unchanged.',
   'compose.discardsEdit':
     'An edit of a producer’s records has a mistake and is not stored. It is deleted with the producer.',
   'compose.mode': 'Kind of records',
@@ -99,6 +99,11 @@ export const sandboxEn = {
     'Paste JSON lines, a JSON array or one value per line, or drop a file here, such as a CSV table.',
   'compose.tooLong':
     'The text is too long to edit here, so only its start is shown. Paste or open another to replace it.',
+  'compose.sendUnsent':
+    '{count, plural, =0 {Send nothing again} one {Continue with the # record that was not sent} other {Continue with the # records that were not sent}}',
+  'compose.sendAll': 'Start again from the top, with all {count, number}',
+  'compose.recent': 'Recent lists',
+  'compose.recentList': '{name} ({count, plural, one {# record} other {# records}})',
   'compose.openFile': 'Open a file…',
   'compose.recordCount': '{count, plural, one {# record} other {# records}}',
   'compose.form': 'Read as',

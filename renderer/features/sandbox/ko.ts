@@ -78,7 +78,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.autoStopped': '입력 중인 레코드가 전송되지 않도록 자동 전송을 껐습니다.',
   'compose.restartAuto': '다시 켜기',
   'compose.listStays': '다른 목록을 입력하거나 패턴을 선택할 때까지 프로듀서의 목록은 그대로 남습니다.',
-  'compose.hasDraft': '마지막 수정에 오류가 있어 저장되지 않았습니다. 레코드는 바뀌지 않았습니다.',
+  'compose.hasDraft':
+    '마지막 수정이 저장되지 않았습니다. 이유는 편집기에서 확인하세요. 레코드는 바뀌지 않았습니다.',
   'compose.discardsEdit':
     '프로듀서의 레코드를 수정한 내용에 오류가 있어 저장되지 않았습니다. 그 내용은 프로듀서와 함께 삭제됩니다.',
   'compose.mode': '레코드 종류',
@@ -98,6 +99,11 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     'JSON Lines나 JSON 배열, 또는 한 줄에 하나씩 쓴 값을 붙여 넣으세요. CSV 같은 파일을 끌어다 놓아도 됩니다.',
   'compose.tooLong':
     '내용이 길어 앞부분만 표시하며 여기서는 편집할 수 없습니다. 바꾸려면 새 내용을 붙여 넣거나 파일을 여세요.',
+  'compose.sendUnsent':
+    '{count, plural, =0 {다시 보내지 않기} other {보내지 않은 레코드 #개만 이어서 보내기}}',
+  'compose.sendAll': '{count, number}개 모두 처음부터 다시 보내기',
+  'compose.recent': '최근 목록',
+  'compose.recentList': '{name} (레코드 {count, number}개)',
   'compose.openFile': '파일 열기…',
   'compose.recordCount': '레코드 {count, number}개',
   'compose.form': '읽는 방식',

@@ -59,7 +59,8 @@ export const settingsEn = {
   'reset.title': 'Reset the lab?',
   'reset.warning': 'Resetting the lab stops everything that runs in it and permanently deletes:',
   'reset.topics': 'All topics and their records in {directory}, including those of external clients',
-  'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
+  'reset.clients':
+    'All producer processes, lists of records, transactional IDs, consumer groups and committed offsets',
   'reset.history': 'The timeline and the demo run',
   'reset.savedRuns':
     'All runs that were saved with the current number of brokers, even if you gave them a title',

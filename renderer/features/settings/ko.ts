@@ -60,7 +60,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'reset.title': '실습을 초기화할까요?',
   'reset.warning': '실행 중인 작업을 모두 멈추고 다음 항목을 영구 삭제합니다.',
   'reset.topics': '{directory} 폴더의 모든 토픽과 레코드(외부 클라이언트가 쓴 것 포함)',
-  'reset.clients': '모든 프로듀서 프로세스, transactional.id, 컨슈머 그룹, 커밋된 오프셋',
+  'reset.clients': '모든 프로듀서 프로세스, 레코드 목록, transactional.id, 컨슈머 그룹, 커밋된 오프셋',
   'reset.history': '타임라인과 데모 실행 기록',
   'reset.savedRuns': '브로커 수가 지금과 같을 때 저장한 실행(제목이 있는 실행 포함)',
   'reset.progress': '학습 진도도 삭제',

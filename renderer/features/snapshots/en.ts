@@ -38,6 +38,8 @@ export const snapshotsEn = {
     'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'snapshots.check.selectedByName':
     'The creation time of {count, plural, one {# topic} other {# topics}} is unknown, so transactional IDs and groups are selected by topic name. They can include those of an earlier topic with the same name.',
+  'snapshots.check.unsentRecordsOmitted':
+    '{count, plural, one {# record that was never sent is} other {# records that were never sent are}} omitted from the lists.',
   'snapshots.check.deletedTopicsOmitted':
     '{count, plural, one {# deleted topic is} other {# deleted topics are}} omitted.',
   'snapshots.check.deletedRecordsOmitted':
@@ -182,7 +184,7 @@ export const snapshotsEn = {
   'export.summary':
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}{omitted, plural, =0 {} one { (1 note left out)} other { (# notes left out)}}{hasDescription, select, true {, a description} other {}}',
   'export.unsentRecords':
-    'The file also includes {count, plural, one {# record} other {# records}} of your lists that {count, plural, one {has} other {have}} not been sent.',
+    'Include the {count, plural, one {# record} other {# records}} of your lists that {count, plural, one {was} other {were}} never sent, as for an exercise',
   'export.experiment':
     '{state, select, whole {This file can be run again, because it includes your sandbox steps.} partial {This file can be run again, without the steps that involve data it leaves out.} redacted {A redacted file cannot be run again.} unexported {This file cannot be run again, because its steps need data that it leaves out.} older {This file cannot be run again, because the original has no sandbox steps.} tooLarge {This file cannot be run again, because the experiment is too large.} other {This file cannot be run again, because a step or a list is not valid.}}',
   'export.rewound':

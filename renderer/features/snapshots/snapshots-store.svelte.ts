@@ -65,6 +65,8 @@ export class SnapshotsStore {
   isSelectionShown = $state(false);
   format: 'fence' | 'html' = $state('fence');
   isRedacted = $state(false);
+  /** Whether the file has the producers' whole lists. Each export begins without them. */
+  hasUnsentRecords = $state(false);
   /** The run and the result of the recipe whose button opened the dialog. */
   recipe: { readonly run: RecordedRun; readonly result: string } | undefined = $state.raw();
   /** Returns the recipe whose result the sandbox shows. The sandbox sets it. */
@@ -196,6 +198,7 @@ export class SnapshotsStore {
     this.draft.start();
     this.timeRange = { kind: 'all' };
     this.parts = SNAPSHOT_ARCHIVE_PARTS;
+    this.hasUnsentRecords = false;
     this.exportedFile = null;
     this.exportJob.clearResult();
     this.isDialogOpen = false;
@@ -406,6 +409,7 @@ export class SnapshotsStore {
           : bounds.fromMs,
       toMs: bounds.toMs,
       parts: this.includedParts,
+      ...(this.hasUnsentRecords && { unsentRecords: 'final' as const }),
     };
   }
 

@@ -134,7 +134,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rerun.badValue': '{process}의 {key} 값이 올바르지 않습니다.',
   'lab.rerun.rejected': '이 설정으로는 클라이언트({process})를 시작할 수 없습니다. {reason}',
   'lab.rerun.noMessage': '대기 중인 {api} 메시지가 없습니다.',
-  'lab.rerun.cutList': '이번 실행에 필요한 목록의 일부가 전송 전에 수정되거나 삭제되어 남아 있지 않습니다.',
+  'lab.rerun.cutList': '이번 실행에는 원래 실행이 보내지 않아 내보낼 때 빠진 레코드가 필요합니다.',
   'lab.rerun.overfull': '실행의 로그가 1 GiB를 넘어 클라이언트를 중지했습니다.',
   'lab.rerun.tooLong': '시뮬레이션에 CPU 시간이 {seconds}초 넘게 들었습니다.',
   'lab.rerun.exited': '시뮬레이션 프로세스가 예기치 않게 종료되었습니다({status}).',

@@ -8,7 +8,7 @@ import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
 import type { DemoPath } from '#core/lab-api/views/demo-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
+import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
 import type { Narration, StorySubject } from '#core/lab-api/views/story-views.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { formatCaption } from '../../../renderer/features/story/format-caption.ts';
@@ -21,7 +21,7 @@ import type { Call } from './set-list.ts';
 import { SimLab } from './sim-lab.ts';
 
 /** The input of an export that selects the whole source. */
-export const EVERYTHING = { ...SELECTION_WITH_DELETED, scenario: null };
+export const EVERYTHING = { ...FULL_SELECTION, includesDeleted: true, scenario: null };
 const NO_TEXT = { title: '', description: '', notes: [] };
 
 function formatInBothLanguages(narration: Narration) {

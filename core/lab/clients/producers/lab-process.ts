@@ -68,7 +68,7 @@ export interface LabProcessOptions {
   readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
   readonly findTopic: FindTopic;
   /** Its list must have been loaded before the launch. */
-  readonly lists: Pick<RecordLists, 'find' | 'sent'>;
+  readonly lists: Pick<RecordLists, 'find' | 'sentCounts'>;
   /** Called when the producer is initialised. Returns the record after which it continues. */
   readonly takeOver: (process: LabProcess) => RecordName;
   readonly getPlaying: () => Playing | undefined;
@@ -301,6 +301,9 @@ export class LabProcess implements ProcessListener {
   #publishCounts(): void {
     const { committed } = this.listCheckpoint;
     this.#publishedCheckpoint = committed;
+    const { sentCounts } = this.#options.lists;
+    const id = this.settings.list?.id;
+    if (id) sentCounts.set(id, Math.max(sentCounts.get(id) ?? 0, this.#listPosition));
     this.#options.bus.publish('process.counted', {
       process: this.id,
       pendingRecords: this.#pendingRecords,
@@ -378,8 +381,7 @@ export class LabProcess implements ProcessListener {
   }
 
   #sendList(position: number | undefined, hasChanged: boolean): void {
-    const listId = this.settings.list?.id ?? '';
-    const list = hasChanged ? { id: listId, records: this.#options.lists.find(listId) ?? [] } : undefined;
+    const list = hasChanged ? (this.#options.lists.find(this.settings.list?.id ?? '') ?? []) : undefined;
     this.#listPosition = position ?? this.#listPosition;
     if (this.#launched === undefined || this.#state === 'dead') return;
     if (position === undefined) return void this.command({ kind: 'setList', list }).catch(() => undefined);
@@ -593,12 +595,6 @@ export class LabProcess implements ProcessListener {
       }
       case 'recordCounts':
         this.#count(report);
-        return;
-      case 'listSent':
-        this.#options.lists.sent.add(report.listId, report.from, report.to);
-        return;
-      case 'firstKeySent':
-        this.#options.lists.sent.addFirstKey(report.listId);
         return;
       case 'batches':
         for (const { type, data } of report.notices) {

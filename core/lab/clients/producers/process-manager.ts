@@ -6,7 +6,6 @@ import { isInstanceOf } from '#core/lab-api/instances.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { createProcessId, PROCESS_LABEL, toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { ListSetting } from '#core/lab-api/records/list-setting.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -149,7 +148,6 @@ export class ProcessManager {
   /** Lists a sandbox client without running it. `restart` runs it. */
   addStopped({ settings, label, records, listPosition }: StoppedClient): LabProcess {
     if (settings.list && records) this.lists.keep(settings.list.id, records);
-    if (settings.list) this.lists.sent.add(settings.list.id, 0, listPosition ?? 0);
     const process = this.#register(settings, 'sandbox', label);
     const other = this.listInstances(process).find(
       (each) => each !== process && each.settings.list?.id === settings.list?.id,
@@ -168,16 +166,7 @@ export class ProcessManager {
 
   /** Removes the lists that no process has. */
   pruneLists(): void {
-    this.lists.prune(this.#listIds);
-  }
-
-  /** Returns a list as `SentRecords.omitRemoved` cuts it. @throws {LabError} If its file is missing or corrupt. */
-  async loadKeptRecords(list: ListSetting): Promise<readonly (ListRecord | null)[]> {
-    return this.lists.sent.omitRemoved({ id: list.id, records: await this.lists.load(list) }, this.#listIds);
-  }
-
-  get #listIds(): readonly (string | undefined)[] {
-    return this.all().map(({ settings }) => settings.list?.id);
+    this.lists.prune(this.all().map(({ settings }) => settings.list?.id));
   }
 
   #countWriters(topic: string): number {

@@ -31,9 +31,6 @@ export type PlannedRecord = {
 /** A generated record, or one of a list. */
 export type OutgoingRecord = (PlannedRecord | ListRecord) & { readonly origin?: RecordOrigin };
 
-/** A list's records, with the ID under which the lab keeps them. */
-export type IdentifiedList = { readonly id: string; readonly records: readonly ListRecord[] };
-
 /** The settings of a producer's records and of auto mode, which can change while it runs. */
 export type AutoSettings = Pick<
   ProducerSettings,
@@ -97,7 +94,7 @@ export type ProducerCommand =
       readonly kind: 'setList';
       readonly id: number;
       readonly position?: number | undefined;
-      readonly list?: IdentifiedList | undefined;
+      readonly list?: readonly ListRecord[] | undefined;
     }
   | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }
   /** Suspends or continues auto mode at once, ahead of queued commands. */
@@ -160,10 +157,6 @@ export type ProducerReport =
       readonly autoSendCount: number;
       readonly pending: number;
     }
-  /** It is about to send a list's records, up to but not including `to`. */
-  | { readonly kind: 'listSent'; readonly listId: string; readonly from: number; readonly to: number }
-  /** It is about to send a tombstone with the key of a list's first record. */
-  | { readonly kind: 'firstKeySent'; readonly listId: string }
   | ({ readonly kind: 'records' } & RecordsReport)
   /** Accumulator events, in order. */
   | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }

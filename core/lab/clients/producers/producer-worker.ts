@@ -28,7 +28,6 @@ import type {
   AcknowledgedRecord,
   AutoSettings,
   ClockCommand,
-  IdentifiedList,
   OutgoingRecord,
   OutputDetails,
   ProducerCommand,
@@ -88,7 +87,7 @@ export class ProducerWorker {
   #sentInTransaction = 0;
   #generatedCount = 0;
   #letter = '';
-  #list: IdentifiedList = { id: '', records: [] };
+  #list: readonly OutgoingRecord[] = [];
   #listPosition = 0;
   #autoSendCount = 0;
   #pendingRecords = 0;
@@ -496,16 +495,14 @@ export class ProducerWorker {
 
   #takeFromList(): readonly OutgoingRecord[] {
     const from = this.#listPosition;
-    const records = this.#list.records.slice(from, from + this.#auto.recordsPerTransaction);
+    const records = this.#list.slice(from, from + this.#auto.recordsPerTransaction);
     this.#listPosition += records.length;
-    this.#context.report({ kind: 'listSent', listId: this.#list.id, from, to: this.#listPosition });
     return records.map((record, index) => ({ ...record, origin: { letter: '', number: from + index } }));
   }
 
   /** Before the first record of the list is sent, the tombstone has its key. */
   #createTombstone(): readonly OutgoingRecord[] {
-    const last = this.#list.records[Math.max(0, this.#listPosition - 1)];
-    if (this.#listPosition === 0) this.#context.report({ kind: 'firstKeySent', listId: this.#list.id });
+    const last = this.#list[Math.max(0, this.#listPosition - 1)];
     return last ? [{ ...last, value: null, headers: [] }] : [];
   }
 
@@ -520,7 +517,7 @@ export class ProducerWorker {
     if (this.#autoHold) this.#autoHold.hasMissedTick = true;
     // Skip the tick while busy, so that transactions do not queue up when the broker is slower than the rate.
     if (this.#autoHold || this.#queuedCommandCount > 0 || this.#pendingRecords >= PENDING_RECORDS_MAX) return;
-    if (this.#auto.list && this.#listPosition >= this.#list.records.length) return;
+    if (this.#auto.list && this.#listPosition >= this.#list.length) return;
     this.#enqueue(() => this.#runAutoTransaction());
   }
 

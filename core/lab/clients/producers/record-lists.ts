@@ -2,11 +2,15 @@ import { ignoreDiskError } from '#core/base/disk-error.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { formatListLine, type ListSetting } from '#core/lab-api/records/list-setting.ts';
+import {
+  formatListLine,
+  type ListSetting,
+  RECENT_LISTS_MAX,
+  type RecentList,
+} from '#core/lab-api/records/list-setting.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import { readListFile } from '#core/snapshot/archive/list-file.ts';
-import { SentRecords } from './sent-records.ts';
 
 const LIST_FILE = /^fencepost-records-(\w+)\.ndjson$/;
 const RECORDS_PER_WRITE = 250;
@@ -20,7 +24,10 @@ export class RecordLists {
   directory: string | undefined;
   /** The lists that are kept even if no producer has them, because a step of the experiment does. */
   readonly heldIds = new Set<string>();
-  readonly sent = new SentRecords();
+  /** How far any producer has got in each list. The records before that have all been sent, from it or from a list that it has replaced. */
+  readonly sentCounts = new Map<string, number>();
+  /** The last lists that producers were given, newest first. They outlast their producers. */
+  recent: readonly RecentList[] = [];
   readonly #platform: Platform;
   readonly #loaded = new Map<string, readonly ListRecord[]>();
   readonly #writing = new Set<string>();
@@ -69,9 +76,17 @@ export class RecordLists {
     use(id);
   }
 
+  /** Offers a list to later producers, in place of an earlier version of it. `formerId` is the list that it has replaced. */
+  offer(list: RecentList, formerId: string | undefined): void {
+    const isVersion = ({ id, name, count, firstLabel }: RecentList) =>
+      name === list.name && (id === formerId || (count === list.count && firstLabel === list.firstLabel));
+    this.recent = [list, ...this.recent.filter((each) => !isVersion(each))].slice(0, RECENT_LISTS_MAX);
+  }
+
   /** Removes every list that is not in use. */
   prune(usedIds: readonly (string | undefined)[]): void {
     const kept = new Set([...usedIds, ...this.#writing, ...this.heldIds, ...this.#sparedIds]);
+    for (const { id } of this.recent) kept.add(id);
     for (const id of [...this.#loaded.keys(), ...this.#listStoredIds()]) if (!kept.has(id)) this.#remove(id);
   }
 
@@ -107,6 +122,7 @@ export class RecordLists {
 
   #remove(id: string): void {
     this.#loaded.delete(id);
+    this.sentCounts.delete(id);
     if (this.directory) ignoreDiskError(() => this.#platform.disk.remove(this.#toPath(id)));
   }
 

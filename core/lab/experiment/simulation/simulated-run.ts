@@ -144,7 +144,7 @@ class SimulatedRun {
     const result = await readResult(lab, ledger, performer.toLetter, base, new Task({ clock: this.#clock }));
     const recorded = { ...lab.recorder.read(), omissions: experiment.omissions };
     const recording = {
-      ...(await readScript(recorded, (list) => lab.processes.loadKeptRecords(list))),
+      ...(await readScript(recorded, (list) => lab.processes.lists.load(list))),
       numbers: recorded.steps.map(({ seq }) => Math.max(1, seqs.findLastIndex((began) => began <= seq) + 1)),
     };
     return {

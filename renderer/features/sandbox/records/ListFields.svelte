@@ -11,6 +11,7 @@
   import { takePickedFiles } from '../../../ui/picked-files.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ListPreview from './ListPreview.svelte';
+  import RecentLists from './RecentLists.svelte';
   import { EDITABLE_LENGTH_MAX, type RecordsEditor } from './records-editor.svelte.ts';
 
   interface Props {
@@ -71,7 +72,9 @@
   <span class="name truncate faint" title={editor.fileName}>{editor.fileName}</span>
   {@render sending()}
 </div>
-{#if text !== ''}
+{#if text === '' && !editor.isLoading}
+  <RecentLists {editor} />
+{:else if text !== ''}
   <div class="row">
     {#if !editor.problem && editor.reading}
       <b role="status">{t('compose.recordCount', { count: records.length })}</b>

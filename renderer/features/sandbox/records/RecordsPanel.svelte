@@ -55,9 +55,18 @@
     editor.choose({ mode: 'pattern' });
   }
 
-  async function restartAutoSends({ stoppedIds }: RecordsEditor, button: HTMLElement): Promise<void> {
-    // The button disappears, and Escape must still reach the panel.
+  /** Moves the focus from a button that is about to disappear, so that Escape still reaches the panel. */
+  function focusPanel(button: HTMLElement): void {
     button.closest<HTMLElement>('[role="dialog"]')?.focus();
+  }
+
+  function answer(editor: RecordsEditor, button: HTMLElement, isFromTop: boolean): void {
+    focusPanel(button);
+    editor.answer(isFromTop);
+  }
+
+  async function restartAutoSends({ stoppedIds }: RecordsEditor, button: HTMLElement): Promise<void> {
+    focusPanel(button);
     for (const id of stoppedIds.toReversed())
       if (!(await sandbox.useRecords({ id }, 'producers.startAuto'))) return;
   }
@@ -132,6 +141,19 @@
     {/if}
     {#if editor.problem}
       <p role="alert">{format(editor.problem)}<br>{t('compose.unchanged')}</p>
+      {#if editor.question}
+        {const { unsent, count } = $derived(editor.question)}
+        <div class="button-row">
+          {#if unsent.length < count}
+            <Button onclick={(event) => answer(editor, event.currentTarget, false)}>
+              {t('compose.sendUnsent', { count: unsent.length })}
+            </Button>
+          {/if}
+          <Button onclick={(event) => answer(editor, event.currentTarget, true)}>
+            {t('compose.sendAll', { count })}
+          </Button>
+        </div>
+      {/if}
     {:else if list && editor.mode === 'list' && !isAsking && !editor.isLoading && editor.text.trim() === ''}
       <p class="note" aria-live="polite">{t('compose.listStays')}</p>
     {/if}

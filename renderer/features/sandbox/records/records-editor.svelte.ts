@@ -5,10 +5,11 @@ import { decodeUserText } from '#core/base/user-text.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { isInstanceOf } from '#core/lab-api/instances.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { countSharedRecords, subtractRecords } from '#core/lab-api/records/compare-lists.ts';
 import { formatRecords } from '#core/lab-api/records/format-records.ts';
 import { formatListLine, type ListSetting } from '#core/lab-api/records/list-setting.ts';
 import { type ReadResult, readRecords, requireListSize } from '#core/lab-api/records/read-records.ts';
-import { LIST_RECORDS_MAX, type ListReading, type ListRecord } from '#core/lab-api/records/record-list.ts';
+import type { ListReading, ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { desktop } from '../../../app/connection/desktop.ts';
@@ -16,6 +17,7 @@ import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { uploadFile } from '../../snapshots/file-transfer.ts';
 import { parseInteger } from '../parse-fields.ts';
 import { type PatternForm, parsePattern, toPatternForm } from './pattern-form.ts';
+import { readStoredList, type StoredList } from './stored-list.ts';
 
 /** The pause in typing after which an edit is read and stored. */
 const TYPING_PAUSE_MS = 400;
@@ -29,6 +31,13 @@ export type RecordsMode = 'pattern' | 'list';
 type RecordsDraft = Pick<RecordsEditor, 'mode' | 'pattern' | 'topic' | 'text' | 'fileName' | 'choices'> & {
   readonly rejected: readonly RecordsMode[];
 };
+/** The two ways to continue with an edited list: all of it from the top, or only its `unsent` records after those that were `sent`. */
+interface ResendQuestion {
+  readonly sent: readonly ListRecord[];
+  readonly unsent: readonly ListRecord[];
+  readonly count: number;
+  readonly reading: ListReading;
+}
 type OwnRecords = InputOf<'producers.setRecords'>['records'];
 
 /** The fields of the open editor of a producer's records. Every valid edit is stored in the lab, which owns the records. */
@@ -50,6 +59,8 @@ export class RecordsEditor {
   records: readonly ListRecord[] = $state.raw([]);
   /** Why the last edit was not stored, or the last file not opened. */
   problem: Message | undefined = $state.raw();
+  /** Set while an edit waits for the user's answer, because it changes a record that was sent. */
+  question: ResendQuestion | undefined = $state.raw();
   /** Whether the stored list has yet to arrive. */
   isLoading = $state(false);
   isSaving = $state(false);
@@ -69,6 +80,10 @@ export class RecordsEditor {
   #position = 0;
   /** The text of `records`. */
   #storedText = '';
+  /** False if the last change replaced the whole text. */
+  #isTyped = true;
+  /** The text that the user has chosen to send from the top. */
+  #restartedText: string | undefined;
 
   constructor(labWindow: LabWindow, { id, settings }: ProcessView) {
     this.#labWindow = labWindow;
@@ -77,7 +92,9 @@ export class RecordsEditor {
     this.pattern = $state(toPatternForm(settings.template));
     this.count = $state(String(settings.recordsPerTransaction));
     this.topic = $state(settings.template?.topic);
-    this.#queue = settings.list ? this.#load(settings.list) : Promise.resolve();
+    this.#queue = settings.list
+      ? this.#load(settings.list, (stored) => this.#showStored(stored))
+      : Promise.resolve();
   }
 
   /** The records that the lab does not have yet, or has rejected. */
@@ -108,6 +125,7 @@ export class RecordsEditor {
   /** Applies typing, and stores it after a pause. */
   type(changes: Partial<Pick<RecordsEditor, 'pattern' | 'text' | 'choices' | 'count'>>): void {
     if (changes.text?.trim() === '') this.#forgetSource();
+    this.#isTyped = true;
     Object.assign(this, changes);
     this.isEdited = true;
     this.#unsaved.add('count' in changes ? 'count' : 'records');
@@ -133,11 +151,34 @@ export class RecordsEditor {
     this.save().catch(() => undefined);
   }
 
-  /** Replaces the list with another text, to which the earlier choices do not apply. */
+  /** Replaces the list with another text. Of the earlier choices, it keeps the key if the text has it, as a corrected file does. */
   replaceText(text: string, fileName = ''): void {
+    const { keyField, keySeparator } = this.choices;
+    const choices = { keyField, keySeparator };
     this.#forgetSource();
+    this.#isTyped = false;
     this.fileName = fileName;
-    this.choose({ mode: 'list', text });
+    this.choose({ mode: 'list', text, choices: hasKey(text, fileName, choices) ? choices : {} });
+  }
+
+  /** Replaces the list with one that a producer has had. */
+  openRecent(list: ListSetting): Promise<void> {
+    return this.#load(list, ({ records, topic }) => {
+      const { text, reading } = formatRecords(records, list.reading);
+      this.fileName = list.name;
+      this.choose({ mode: 'list', text, choices: reading, topic });
+    });
+  }
+
+  /** Answers the `question`. */
+  answer(isFromTop: boolean): void {
+    if (this.question === undefined) return;
+    const { sent, unsent, reading: original } = this.question;
+    const { text, reading } = isFromTop
+      ? { text: this.text, reading: this.choices }
+      : formatRecords([...sent, ...unsent], original);
+    if (isFromTop) this.#restartedText = text;
+    this.choose({ text, choices: reading });
   }
 
   /** Replaces the list with a file's. */
@@ -176,14 +217,19 @@ export class RecordsEditor {
   /** An auto-send would send half a word, or the record that is being overtyped, also after a resume or a restart. */
   async #stopAutoSend(): Promise<void> {
     const { session, labStore } = this.#labWindow;
-    const own = labStore.findProcess(this.processId);
-    const ids = labStore.sandboxProcesses.flatMap((each) =>
-      own && isInstanceOf(own, each) && each.settings.transactionsPerSecond > 0 ? each.id : [],
+    const ids = this.#listInstances().flatMap(({ id, settings }) =>
+      settings.transactionsPerSecond > 0 ? id : [],
     );
     if (ids.length === 0) return;
     await Promise.all(ids.map((id) => session.call('producers.stopAuto', { process: id })));
     await labStore.reloadClients();
     this.stoppedIds = [...new Set([...this.stoppedIds, ...ids])];
+  }
+
+  #listInstances(): readonly ProcessView[] {
+    const { labStore } = this.#labWindow;
+    const own = labStore.findProcess(this.processId);
+    return labStore.sandboxProcesses.filter((each) => own && isInstanceOf(own, each));
   }
 
   #forgetSource(): void {
@@ -192,32 +238,23 @@ export class RecordsEditor {
     this.reading = undefined;
   }
 
-  async #load({ count, reading: original, name }: ListSetting): Promise<void> {
-    const { session } = this.#labWindow;
+  async #load(list: ListSetting, use: (stored: StoredList) => void): Promise<void> {
     this.isLoading = true;
     try {
-      const all: ListRecord[] = [];
-      for (let from = -1; from < all.length && all.length < count;) {
-        from = all.length;
-        all.push(
-          ...(await session.call('producers.readList', {
-            process: this.processId,
-            from,
-            count: LIST_RECORDS_MAX,
-          })),
-        );
-      }
-      if (all.every(({ topic }) => topic === all[0]?.topic)) this.topic = all[0]?.topic;
-      this.records = this.topic === undefined ? all : all.map(({ topic: _, ...record }) => record);
-      if (this.text !== '') return;
-      const { text, reading, keyFields } = formatRecords(this.records, original);
-      this.#storedText = text;
-      Object.assign(this, { text, fileName: name, choices: reading, reading: { reading, keyFields } });
+      use(await readStoredList(this.#labWindow.session, list));
     } catch (error) {
       this.problem = describeError(error);
     } finally {
       this.isLoading = false;
     }
+  }
+
+  #showStored({ records, topic, name, reading: original }: StoredList): void {
+    Object.assign(this, { records, topic });
+    if (this.text !== '') return;
+    const { text, reading, keyFields } = formatRecords(records, original);
+    this.#storedText = text;
+    Object.assign(this, { text, fileName: name, choices: reading, reading: { reading, keyFields } });
   }
 
   async #store(): Promise<void> {
@@ -226,7 +263,12 @@ export class RecordsEditor {
     const { session, labStore } = this.#labWindow;
     this.#unsaved.clear();
     this.isSaving = true;
-    this.#position = labStore.findProcess(this.processId)?.list?.position ?? this.#position;
+    this.question = undefined;
+    const instances = this.#listInstances();
+    // A zombie can be further on, but its successor sends those records again anyway.
+    const current = instances.filter(({ fencing }) => !fencing);
+    const positions = (current.length > 0 ? current : instances).flatMap(({ list }) => list?.position ?? []);
+    if (positions.length > 0) this.#position = Math.max(...positions);
     const count = parts.includes('count') ? parseInteger(this.count, 1, RECORD_COUNT_MAX) : undefined;
     const set = (records?: OwnRecords) =>
       session.call('producers.setRecords', { process: this.processId, records, count: count ?? undefined });
@@ -273,22 +315,46 @@ export class RecordsEditor {
     const { text, fileName: name, topic } = this;
     const { records, reading, keyFields } = readRecords(text, { ...this.choices, fileName: name });
     this.reading = { reading, keyFields };
+    const position = this.#findPosition(records, reading);
     const lines = records.map((record) => formatListLine({ ...record, topic: record.topic ?? topic }));
     const upload = await uploadFile(
       this.#labWindow.session,
       new File(lines, 'records.ndjson'),
       () => undefined,
     );
-    // Only a list that still starts with the sent records continues, so that none is skipped. Choosing their key does not change them.
-    const formatSent = (list: readonly ListRecord[]) =>
-      JSON.stringify(
-        list
-          .slice(0, this.#position)
-          .map(({ key, value }) => (text === this.#storedText ? value : [key, value])),
-      );
-    const position = formatSent(records) === formatSent(this.records) ? this.#position : 0;
     await set({ upload, name, reading, position });
     this.records = records;
     this.#storedText = text;
+    this.#restartedText = undefined;
+  }
+
+  /**
+   * Returns where an edited list continues: after the sent records if it still starts with them, and at its top if it is another list.
+   * @throws {MessageError} Otherwise, until the user has answered the `question`.
+   */
+  #findPosition(records: readonly ListRecord[], reading: ListReading): number {
+    const sent = this.records.slice(0, this.#position);
+    const sharedCount = countSharedRecords(sent, records);
+    if (sharedCount === sent.length) return sharedCount;
+    const unsent = subtractRecords(records, sent);
+    // Typing can be undone, and a list that had gone back to its top would then send the record again.
+    const isEdit = this.#isTyped && subtractRecords(records, this.records).length < records.length;
+    const isRelated = unsent.length < records.length || isEdit || this.text === this.#storedText;
+    if (!isRelated || this.text === this.#restartedText) return 0;
+    this.question = { sent, unsent, count: records.length, reading };
+    throw new MessageError(recordMessage('records.sentChanged', { number: sharedCount + 1 }));
+  }
+}
+
+/** Returns true if a text can be read with the key of an earlier one. */
+function hasKey(text: string, fileName: string, { keyField, keySeparator }: Partial<ListReading>): boolean {
+  try {
+    if (keyField === undefined && !keySeparator) return false;
+    const { reading, keyFields } = readRecords(text, { fileName });
+    if (keyField !== undefined) return keyFields.includes(keyField);
+    return reading.form === 'lines' && readRecords(text, { keySeparator }).records.length > 0;
+  } catch (error) {
+    if (error instanceof MessageError) return false;
+    throw error;
   }
 }

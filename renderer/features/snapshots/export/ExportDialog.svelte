@@ -157,7 +157,10 @@
       {/if}
       <TopicList />
       {#if plan?.unsentRecordCount && format === 'fence' && !snapshots.isRedacted}
-        <b>{t('export.unsentRecords', { count: plan.unsentRecordCount })}</b>
+        <label>
+          <input type="checkbox" bind:checked={snapshots.hasUnsentRecords}>
+          {t('export.unsentRecords', { count: plan.unsentRecordCount })}
+        </label>
       {/if}
       {#if plan && format === 'fence' && plan.experiment !== 'empty' && plan.experiment !== 'remote'}
         {const isIncluded = $derived(plan.experiment === 'whole' || plan.experiment === 'partial')}

@@ -105,7 +105,7 @@ async function expectState(client: LabClient, written: Written): Promise<void> {
   const omitTopics = (settings: object) => ({ ...settings, launchTopics: undefined });
   expect(cards.map(({ settings }) => omitTopics(settings))).toEqual(clients.map(omitTopics));
   if (written.list) {
-    const page = { process: cards[0]?.id ?? '', from: 0, count: 100 };
+    const page = { id: cards[0]?.settings.list?.id ?? '', from: 0, count: 100 };
     expect(await client.call('producers.readList', page)).toEqual(written.list);
   }
   // No screen has the title of the draft `sandbox` any more, but the Export dialog lists every note that was never exported.

@@ -176,7 +176,7 @@ test('has the right next order after a second instance, a restart and in another
   await second.expectNext('ORD-1005', 'ORD-1005');
   expect(await second.call('snapshots.plan', EVERYTHING)).toMatchObject({ unsentRecordCount: 16 });
   const path = join(folder, 'orders.fence');
-  await second.call('snapshots.export', { ...EVERYTHING, path });
+  await second.call('snapshots.export', { ...EVERYTHING, unsentRecords: 'final', path });
   const { lastVisit, runs } = await second.call('snapshots.listSavedRuns', null);
   await second.continueFrom(requireNonNull(lastVisit ?? runs[0], 'a saved run').path);
   await second.expectNext('ORD-1004', 'ORD-1004');
@@ -203,10 +203,16 @@ test('continues a snapshot that left out a topic, and refuses a damaged list', a
   for (const name of ['producers.send', 'producers.commit'] as const) await press(name, A);
   const selection = { ...EVERYTHING, topics: ['payments'] };
   expect(await call('snapshots.plan', selection)).toMatchObject({ unsentRecordCount: 1 });
-  const path = await driver.export({ topics: ['payments'] });
+  const path = await driver.export({ topics: ['payments'], unsentRecords: 'final' });
   expect(await readExportedKeys(path)).toEqual(['ORD-1001', null, 'ORD-1003', null, 'ORD-1005', null]);
-  expect(await readExportedKeys(await driver.export(await driver.open(path)))).toEqual(
+  const opened = await driver.open(path);
+  expect(await readExportedKeys(await driver.export({ ...opened, unsentRecords: 'final' }))).toEqual(
     await readExportedKeys(path),
+  );
+  const cut = await driver.export(opened);
+  expect((await readExportedKeys(cut)).filter(Boolean)).toEqual(['ORD-1001', 'ORD-1003']);
+  expect((await call('snapshots.open', { path: cut, upload: null })).checks).toContainEqual(
+    expect.objectContaining({ check: 'unsentRecordsOmitted', params: { count: 1 } }),
   );
 
   const other = await connect(join(driver.folder, 'theirs'));
@@ -241,9 +247,15 @@ test('sends 10,000 records of 8 MiB, and refuses one more record or byte', async
     setList(call, 'A', records.with(1, { key: 'k', value: '.'.repeat(size), headers: [] })),
   ).rejects.toThrow('larger than 8 MiB');
   await setList(call, 'A', records);
-  expect((await call('producers.readList', { ...A, from: 0, count: LIST_RECORDS_MAX })).length).toBeLessThan(
-    1000,
-  );
+  expect(
+    (
+      await call('producers.readList', {
+        id: running.lab.processes.get('A').settings.list?.id ?? '',
+        from: 0,
+        count: LIST_RECORDS_MAX,
+      })
+    ).length,
+  ).toBeLessThan(1000);
   await waitUntilReady('A');
   await call('producers.send', A);
   await call('producers.flush', A);
@@ -375,8 +387,6 @@ test('gives a pattern with a topic and a partition to every instance, and keeps 
   const template = { key: 'k-{n}', value: 'v', headers: [], topic: 'audit', partition: 1 };
   await press('producers.setRecords', { ...A, records: { template }, count: 2 });
   await driver.relaunch();
-  // The replaced list is kept only while a step of the experiment has it.
-  expect(listFiles(driver.sim.lab.directory)).toEqual([]);
   for (const name of ['producers.restart', 'producers.send', 'producers.commit'] as const)
     await press(name, B);
   expect((await read('audit')).map(({ key, partition }) => `${key} ${partition}`)).toEqual([
@@ -449,7 +459,8 @@ test('refuses records that cannot be sent, and changes nothing', async () => {
 test('exports no records of a topic after DeleteRecords, and none that moved to an unticked or deleted topic', async () => {
   const { driver, sim, press } = await startWith(MIXED.slice(0, 2), DEFAULT_SETTINGS);
   await press('producers.configure', { ...A, settings: { ...DEFAULT_SETTINGS, topic: 'news' } });
-  const exportKeys = async (...topics: string[]) => readExportedKeys(await driver.export({ topics }));
+  const exportKeys = async (...topics: string[]) =>
+    readExportedKeys(await driver.export({ topics, unsentRecords: 'final' }));
   expect(await exportKeys('news', 'audit')).toEqual([null, 'ORD-1002']);
   expect(await exportKeys('payments', 'audit')).toEqual([]);
   expect(await exportKeys()).toEqual(['ORD-1001', 'ORD-1002']);
@@ -552,7 +563,7 @@ test('saves a list in the background, and keeps it in the run that a kill left u
   expect(await readExportedKeys(runs[0]?.path ?? '')).toEqual(ORDERS.map(({ key }) => key));
 });
 
-test('reports a damaged list, and removes a list with its last producer', async () => {
+test('reports a damaged list, and replaces it', async () => {
   const { driver, sim, call, press } = await startWith(ORDERS);
   const { directory } = sim.lab;
   await press('producers.startSecondInstance', A);
@@ -564,6 +575,46 @@ test('reports a damaged list, and removes a list with its last producer', async 
   await press('producers.dismiss', A);
   await driver.relaunch();
   expect([listFiles(directory).length, await listNext(call)]).toEqual([1, ['ORD-1001']]);
+});
+
+test('offers the last version of the last few lists until the lab is reset', async () => {
+  const { driver, sim, call } = await startWith(ORDERS);
+  const listRecent = async () =>
+    (await call('producers.recentLists', null)).map(({ name, count }) => `${name} ${count}`);
+  await setList(call, 'A', ORDERS.slice(1));
+  await setList(call, 'A', MIXED, { name: 'mixed.csv' });
   await sim.startAfresh();
-  expect(listFiles(directory)).toEqual([]);
+  const { id: process } = await call('producers.start', SHOP);
+  await setList(call, process, ORDERS.slice(1));
+  await driver.relaunch();
+  expect(await listRecent()).toEqual(['orders.jsonl 19', 'mixed.csv 6']);
+  const id = (await call('producers.recentLists', null))[1]?.id ?? '';
+  expect(await call('producers.readList', { id, from: 0, count: 10 })).toEqual(MIXED);
+  for (const name of 'abcdef') await setList(call, process, ORDERS, { name });
+  expect(await listRecent()).toEqual(['f 20', 'e 20', 'd 20', 'c 20', 'b 20']);
+  expect(listFiles(sim.lab.directory)).toHaveLength(5);
+  await call('lab.reset', { includeProgress: false });
+  expect(listFiles(sim.lab.directory)).toEqual([]);
+  await driver.relaunch();
+  expect(await listRecent()).toEqual([]);
+});
+
+test('sends no committed record again after a pattern has briefly replaced the list', async () => {
+  const { call, press, readKeys } = await startWith(ORDERS);
+  for (const name of ['producers.send', 'producers.commit'] as const) await press(name, A);
+  await press('producers.setRecords', {
+    ...A,
+    records: { template: { key: null, value: 'v', headers: [] } },
+  });
+  await setList(call, 'A', ORDERS, { position: 1 });
+  for (const name of ['kill', 'restart', 'send', 'commit'] as const) await press(`producers.${name}`, A);
+  expect(await readKeys()).toEqual(['ORD-1001', 'ORD-1002']);
+});
+
+test('lets no instance skip a record that an edit has changed', async () => {
+  const { call, press } = await startWith(ORDERS);
+  for (const name of ['send', 'commit', 'startSecondInstance'] as const) await press(`producers.${name}`, A);
+  for (const name of ['send', 'send'] as const) await press(`producers.${name}`, B);
+  await setList(call, 'A', ORDERS.with(1, { key: 'fixed', value: 'v', headers: [] }), { position: 1 });
+  expect(await listNext(call)).toEqual(['fixed', 'fixed']);
 });

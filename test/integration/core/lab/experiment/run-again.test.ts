@@ -6,7 +6,6 @@ import { UNRECORDED_COMMANDS } from '#core/lab/experiment/record-calls.ts';
 import { labContract } from '#core/lab-api/contract.ts';
 import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experiment.ts';
 import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { sandboxContract } from '#core/lab-api/sandbox-contract.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
@@ -189,45 +188,8 @@ test('makes one step of the pauses in typing, also in the middle of a list', asy
   }
   await lab.press('producers.send', A);
   const view = await (await startRerun(lab.sim)).play();
-  expect(view).toMatchObject({ omissions: [], stepCount: 6, verdict: 'same' });
-});
-
-test('does not send a record that was deleted before it was sent', async () => {
-  const lab = await startShop({ recordsPerTransaction: 1 });
-  for (const name of ['send', 'kill', 'restart', 'send', 'commit'] as const)
-    await lab.press(`producers.${name}`, A);
-  await giveOrders(lab, ORDERS.toSpliced(1, 1), 1);
-  const unticked = readSteps(lab).flatMap(({ call }, index) => (/kill|restart/.test(call) ? index + 1 : []));
-  await expect(startRerun(lab.sim, { unticked })).rejects.toThrow(labMessage('lab.rerun.cutList').text);
-});
-
-test('repeats a run that replaced a list unsent, unless the replacement is unticked', async () => {
-  const lab = await startShop();
-  await lab.press('topics.create', { topic: 'shop.refunds', partitions: 1 });
-  await giveOrders(lab, ORDERS.slice(1));
-  await lab.press('producers.send', A);
-  for (const [unticked, verdict] of [
-    [[], 'same'],
-    [[4], 'incomplete'],
-  ] as const) {
-    expect((await ask(lab.sim, { unticked })).verdict).toBe(verdict);
-  }
-});
-
-test('keeps all of a list of which only the key was chosen', async () => {
-  const lab = await startShop({ recordsPerTransaction: 1 });
-  await giveOrders(
-    lab,
-    ORDERS.map((order) => ({ ...order, key: null })),
-  );
-  await lab.press('producers.send', A);
-  await giveOrders(
-    lab,
-    ORDERS.map((order, index) => ({ ...order, key: String(1001 + index) })),
-    1,
-  );
-  const { player } = await startRerun(lab.sim);
-  expect([...player.plan.lists.values()].map(({ length }) => length)).toEqual([20, 20]);
+  // One of them creates the topic of the refund.
+  expect(view).toMatchObject({ omissions: [], stepCount: 7, verdict: 'same' });
 });
 
 test('stops recording at its limit and says so, and begins again after Start afresh', async () => {

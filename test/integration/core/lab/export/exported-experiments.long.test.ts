@@ -2,7 +2,6 @@
 import { join } from 'pathe';
 import { assert, describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
-import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { EXPERIMENT_LIMITS, type Experiment } from '#core/lab-api/experiment/experiment.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -78,7 +77,7 @@ test('keeps the steps and every list that they sent from, also in an export of t
     experiment: 'whole',
     unsentRecordCount: 3,
   });
-  const path = await driver.export();
+  const path = await driver.export({ unsentRecords: 'final' });
   const text = await readText(path);
   expect(text).toContain('fencepost rerun');
   expect(text).not.toMatch(/DRAFT|hunter2/);
@@ -157,17 +156,6 @@ describe('an unsent record that was deleted from its list', () => {
     await expectToOmit(driver);
   });
 
-  test('is not exported if the producer has skipped it', async () => {
-    const { driver, lab, commit, process } = await sendTwice(orders);
-    await lab.press('producers.startSecondInstance', { process });
-    await lab.think(1000);
-    await commit('B');
-    await setList(driver.call, process, withPrivate(3), { position: 2 });
-    await commit('B');
-    await setList(driver.call, 'B', toOrders('OTHER', 2));
-    expect(await readText(await driver.export())).not.toContain('PRIVATE');
-  });
-
   test('is not exported if an edit has moved it before the position of another instance', async () => {
     const { driver, lab, commit, process } = await sendTwice(withPrivate(4));
     await lab.press('producers.send', { process });
@@ -201,51 +189,6 @@ describe('an unsent record that was deleted from its list', () => {
     await expectToOmit(driver);
   });
 
-  test.each([0, 1, 2, 3, 4, 5])('is not exported after random sends and edits (seed %i)', async (seed) => {
-    const random = new SeededRandom(seed * 7919 + 1);
-    const { driver, lab, add } = await start();
-    await add('orders', { recordsPerTransaction: 2, ...(seed % 3 === 0 && { transactionalId: null }) });
-    let records = toOrders('ORD', 30);
-    await setList(driver.call, 'A', records);
-    for (let step = 0; step < 25; step++) {
-      const { value: clients } = await driver.call('producers.list', {});
-      const {
-        id: process,
-        list,
-        availableCommands,
-      } = requireNonNull(clients[random.nextInt(clients.length)], 'a client');
-      const commands = [
-        ...availableCommands.filter((name) => name !== 'pause'),
-        'edit',
-        'rewindList',
-      ] as const;
-      const command =
-        availableCommands.includes('send') && !list?.isAtEnd && random.nextInt(2)
-          ? 'send'
-          : commands[random.nextInt(commands.length)];
-      if (command === 'edit') {
-        const index = random.nextInt(10);
-        records = records.toSpliced(index, random.nextInt(3), toOrder(`ORD-${100 + step}`));
-        const position = list && list.position <= index ? list.position : 0;
-        await setList(driver.call, process, records, { position });
-      } else await lab.press(`producers.${command}` as 'producers.send', { process });
-      await lab.think(1000);
-    }
-    if (seed % 2 === 0) {
-      records = toOrders('OTHER', 1);
-      await setList(driver.call, 'A', records);
-    }
-    const path = await driver.export();
-    // The logs and the timeline have every record that was sent.
-    const keys = new Set(records.map(({ key }) => key));
-    for (const [name, bytes] of await readEntries(path))
-      if (!name.startsWith('records/')) for (const [key] of String(bytes).matchAll(/ORD-\d+/g)) keys.add(key);
-    for (const [key] of (await readText(path)).matchAll(/ORD-\d+/g)) expect(keys).toContain(key);
-    const own = await (await startRerun(driver.sim)).play();
-    expect(own.verdict, formatPlayed(own)).toBe('same');
-    await expectToRepeat(driver, path);
-  });
-
   test('does not keep the own run of a restored producer from repeating', async () => {
     const { driver, add } = await start();
     const process = await add('orders');
@@ -261,18 +204,41 @@ describe('an unsent record that was deleted from its list', () => {
   });
 
   test.each([
-    [8, 'same'],
-    [3, 'incomplete'],
-    [2, 'incomplete'],
-  ])('at index %i gives a run that sends further the verdict %s', async (index, verdict) => {
-    const { driver, process } = await sendTwice(withPrivate(index));
+    ['the lab', 'same'],
+    ['its saved run', 'same'],
+    ['an export', 'incomplete'],
+  ])('gives a run of %s that sends further the verdict %s', async (source, verdict) => {
+    const { driver, process } = await sendTwice(withPrivate(8));
     await setList(driver.call, process, orders, { position: 2 });
+    let path = source === 'an export' ? await driver.export() : undefined;
+    if (source === 'its saved run') {
+      await driver.relaunch();
+      path = (await driver.call('snapshots.listSavedRuns', null)).runs[0]?.path;
+    }
     // Without the kill and the restart, the second Send takes the third and fourth records.
-    const opened = await driver.open(await driver.export());
-    const answer = await ask(driver.sim, { ...opened, unticked: [4, 5] });
+    const answer = await ask(driver.sim, { ...(path && (await driver.open(path))), unticked: [4, 5] });
     expect(answer.verdict, formatPlayed(answer)).toBe(verdict);
     expect(answer.text === labMessage('lab.rerun.cutList').text).toBe(verdict === 'incomplete');
   });
+});
+
+test('makes one step of the edits before a send, and none of those after the last', async () => {
+  const { driver, lab, add, commit } = await start();
+  const process = await add('orders');
+  for (const length of [3, 4, 5]) {
+    await setList(driver.call, process, toOrders('ORD', length));
+    await lab.press('topics.create', { topic: `audit-${length}`, partitions: 1 });
+  }
+  await lab.press('producers.setRecords', { process, count: 2 });
+  await commit(process);
+  await setList(driver.call, process, toOrders('ORD', 6), { position: 2 });
+  const { steps } = driver.sim.lab.recorder.read();
+  expect(steps.slice(4).map(({ call }) => call)).toEqual([
+    'producers.setRecords',
+    'producers.send',
+    'producers.commit',
+  ]);
+  expect(steps[4]).toMatchObject({ input: { records: { list: { count: 5 } }, count: 2 }, sentCount: 2 });
 });
 
 test('records why a file has no experiment', async () => {
@@ -421,16 +387,17 @@ test('has room for the largest number of ordinary steps, and writes none that a 
   const view = await read(driver, await driver.export());
   assert('experiment' in view);
   expect(view.experiment.omissions).toEqual(['laterSteps']);
-  expect(view.experiment.steps).toHaveLength(driver.sim.lab.recorder.read().steps.length);
+  // The recording ends with an edit whose send it lacks.
+  expect(view.experiment.steps).toHaveLength(driver.sim.lab.recorder.read().steps.length - 1);
 
   const large = await start();
   for (const topic of ['a', 'b']) await large.add(topic);
   const headers = Array.from({ length: 70 }, () => ({ key: 'trace', value: 'x'.repeat(65_000) }));
-  for (const id of ['A', 'B'])
-    await large.lab.press('producers.setRecords', {
-      process: id,
-      records: { template: { ...toOrder(id), headers } },
-    });
+  for (const process of ['A', 'B']) {
+    const template = { ...toOrder(process), headers };
+    await large.lab.press('producers.setRecords', { process, records: { template } });
+    await large.lab.press('producers.send', { process }).catch(() => undefined);
+  }
   const entries = await readEntries(await large.driver.export());
   expect(JSON.parse(String(entries.get('pack.json'))).missingExperiment).toBe('tooLarge');
   expect(entries.has(ENTRY)).toBe(false);
@@ -485,7 +452,7 @@ describe('an edited file', () => {
     const process = await add('orders');
     await setList(driver.call, process, toOrders('ORD', 3));
     await commit(process);
-    const original = await readEntries(await driver.export());
+    const original = await readEntries(await driver.export({ unsentRecords: 'final' }));
     const path = join(driver.folder, 'edited.fence');
     for (const [missing, edits] of Object.entries(EDITS))
       for (const [name, edit] of Object.entries(edits)) {

@@ -47,7 +47,11 @@ async function record(driver: ReplayLab, random: SeededRandom) {
     await lab.press('producers.send', { process });
     await lab.press(random.nextInt(3) === 0 ? 'producers.abort' : 'producers.commit', { process });
   }
-  const notes = readSteps().map(({ seq }, index) => ({ seq: seq + 1, text: mark(index + 1) }));
+  // An edit's step takes no time, so a note at its position is about the send that follows it.
+  const notes = readSteps().map(({ seq }, _, steps) => ({
+    seq: seq + 1,
+    text: mark(steps.findLastIndex((step) => step.seq === seq) + 1),
+  }));
   return { owners, notes };
 }
 

@@ -2,7 +2,6 @@ import { expect, test, vi } from 'vitest';
 import { EventBus } from '#core/events/event-bus.ts';
 import { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { ProcessConnection } from '#core/lab/clients/producers/producer-messages.ts';
-import { SentRecords } from '#core/lab/clients/producers/sent-records.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { createProducerSettings } from '../../../../../support/lab/running-lab.ts';
 
@@ -19,7 +18,7 @@ async function launch(pauseMethod: 'signal' | 'pipe') {
     clock,
     bus,
     findTopic: () => undefined,
-    lists: { find: () => undefined, sent: new SentRecords() },
+    lists: { find: () => undefined, sentCounts: new Map() },
     findFrame: () => null,
     getPlaying: () => undefined,
     takeOver: () => ({ letter: 'x', number: 0 }),
