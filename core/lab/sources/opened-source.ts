@@ -1,7 +1,6 @@
 import type { Platform } from '#core/base/platform.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
-import type { Experiment } from '#core/lab-api/experiment/experiment.ts';
 import { withSentCounts } from '#core/lab-api/experiment/experiment-clients.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -16,7 +15,7 @@ import type { DirectoryLogSource } from './files/directory-log-source.ts';
 import { withUserErrors } from './files/log-source-registry.ts';
 import { toLogSource } from './logs/cluster-source.ts';
 import { createPastState, type RecordedCluster } from './past-state.ts';
-import { listHistories, seekRecording } from './recording.ts';
+import { listHistories, listRecordedEvents, type Recording, seekRecording } from './recording.ts';
 import type { Source } from './source.ts';
 
 /** Assumed for a log snapshot whose events do not state the level. */
@@ -74,9 +73,7 @@ export async function createOpenedSource(
       const loaded = (await opened.archive?.readExperiment(task)) ?? { missing: 'empty' };
       if ('missing' in loaded) return loaded;
       const { experiment, lists } = loaded;
-      const steps = withSentCounts(experiment.steps, (id) =>
-        findFurthestPosition(id, experiment, whole?.history),
-      );
+      const steps = withSentCounts(experiment.steps, (id) => findFurthestPosition(id, whole));
       return { experiment: { ...experiment, steps }, readList: async ({ id }) => lists.get(id) ?? [] };
     },
     readRecording: async () => recording,
@@ -86,12 +83,16 @@ export async function createOpenedSource(
   };
 }
 
-/** Version 0.10.0 stored no `sentCount`. Only its steps moved a producer back in a list, so the positions between them are enough. */
-function findFurthestPosition(listId: string, { steps }: Experiment, history: History | undefined): number {
-  return [...steps.map(({ seq }) => seq), PRESENT]
-    .flatMap((at) => history?.processes.list(at) ?? [])
-    .filter(({ settings }) => settings.list?.id === listId)
-    .reduce((furthest, { listPosition }) => Math.max(furthest, listPosition?.next ?? 0), 0);
+/** Returns how far any producer got in a list. Version 0.10.0 stored no `sentCount`. */
+function findFurthestPosition(listId: string, recording: Recording | null): number {
+  const holders = new Set<string>();
+  let furthest = 0;
+  for (const { type, data } of recording ? listRecordedEvents(recording) : []) {
+    if (type === 'process.configured') holders[data.list?.id === listId ? 'add' : 'delete'](data.process);
+    else if (type === 'process.counted' && holders.has(data.process))
+      furthest = Math.max(furthest, data.listPosition?.next ?? 0);
+  }
+  return furthest;
 }
 
 function toRecordedCluster(

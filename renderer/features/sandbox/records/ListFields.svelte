@@ -119,7 +119,7 @@
 {#if records.length > 0 && process.list}
   <ListPreview {records} position={process.list.position} />
   <div class="row">
-    {#if process.list.position > 0}
+    {#if process.list.position > 0 && !editor.question}
       <button
         type="button"
         class="link"
