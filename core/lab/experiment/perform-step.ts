@@ -109,8 +109,10 @@ function performOnClient(target: StepTarget, action: StepAction): unknown {
   };
   if (call === 'producers.configure')
     return handler({ ...own, settings: toSettings(input.process, input.settings) });
-  if (call === 'consumers.expireSession')
+  if (call === 'consumers.expireSession') {
+    client.skipToHeartbeat();
     return lab.recorder.record(intent, () => skipToSessionTimeout(lab, client));
+  }
   if (call === 'transactions.skipToTimeout') {
     const { transactionalId } = client.settings;
     return transactionalId === null ? null : handler({ transactionalId });

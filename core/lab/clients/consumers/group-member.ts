@@ -9,6 +9,8 @@ import { createPipelineConsumerConfig, type Pipeline } from '../producers/pipeli
 import type { ProducerCommand, ProducerReport } from '../producers/producer-messages.ts';
 import { PollReporter } from './poll-reporter.ts';
 
+/** The `heartbeat.interval.ms` of the sandbox's consumers. */
+export const HEARTBEAT_INTERVAL_MS = 2_000;
 /** The timeout of `poll()`, and so the longest delay before the user's commit or abort starts. */
 const POLL_MS = 200;
 const POLL_RECORDS_MAX = 500;
@@ -44,7 +46,7 @@ export function createMemberConfig(
     // The ID allows fewer characters than client.id, whose final process label keeps it unique.
     'group.instance.id': connection.clientId.replace(/^.*[^\w.-]/s, 'member'),
     'session.timeout.ms': String(SESSION_TIMEOUT_MS.sandbox),
-    'heartbeat.interval.ms': '2000',
+    'heartbeat.interval.ms': String(HEARTBEAT_INTERVAL_MS),
     // A processor does not poll while its message waits for the user.
     'max.poll.interval.ms': '3600000',
     // New partitions and recreated topics are only discovered by a metadata refresh.

@@ -447,6 +447,11 @@ export class LabProcess implements ProcessListener {
     this.#setClock('skipRequestTimeout');
   }
 
+  /** Makes the consumer's next heartbeat due, as it is after a pause that has outlasted its session. */
+  skipToHeartbeat(): void {
+    this.#setClock('skipToHeartbeat');
+  }
+
   #setClock(action: ClockCommand['action']): void {
     if (this.#state !== 'dead') this.#launched?.send({ kind: 'clock', action } satisfies ClockCommand);
   }

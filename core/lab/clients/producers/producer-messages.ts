@@ -119,10 +119,10 @@ export type ProducerCommand =
   /** Runs one pipeline round and returns a `PipelineResult`. */
   | { readonly kind: 'pipeline'; readonly id: number; readonly plan: PipelinePlan };
 
-/** Stops or restarts a producer's clock, or advances it by `request.timeout.ms`. It applies at once, and has no response. */
+/** Stops or restarts a producer's clock, or advances it by `request.timeout.ms`, or a consumer's to its next heartbeat. It applies at once, and has no response. */
 export type ClockCommand = {
   readonly kind: 'clock';
-  readonly action: 'suspend' | 'resume' | 'skipRequestTimeout';
+  readonly action: 'suspend' | 'resume' | 'skipRequestTimeout' | 'skipToHeartbeat';
 };
 
 /** The partition and offset of an acknowledged record. */

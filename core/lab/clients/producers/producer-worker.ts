@@ -17,7 +17,7 @@ import type { ResponseNotice } from '#core/protocol/client-connection.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 import { describeClientFailure, getExceptionName } from '../../describe-failure.ts';
-import { createMemberConfig, GroupMember } from '../consumers/group-member.ts';
+import { createMemberConfig, GroupMember, HEARTBEAT_INTERVAL_MS } from '../consumers/group-member.ts';
 import { ScriptedMember } from '../consumers/scripted-member.ts';
 import { BatchReporter } from './batch-reporter.ts';
 import type { LoadPlan } from './load-plan.ts';
@@ -73,8 +73,10 @@ const PENDING_RECORDS_MAX = 10_000;
 export class ProducerWorker {
   readonly #context: ProducerWorkerContext;
   readonly #batchReporter: BatchReporter;
-  /** The clock of the producer and of auto mode. A consumer must keep sending heartbeats, so it has the real one. */
+  /** The clock of the producer and of auto mode. */
   readonly #producerClock: SuspendableClock;
+  /** A consumer must keep sending heartbeats, so its clock is never suspended. */
+  readonly #consumerClock: SuspendableClock;
   #producer: KafkaProducer | undefined;
   #recordReporter: RecordReporter | undefined;
   #startCommand: StartCommand | undefined;
@@ -105,6 +107,7 @@ export class ProducerWorker {
   constructor(context: ProducerWorkerContext) {
     this.#context = context;
     this.#producerClock = new SuspendableClock(context.clock);
+    this.#consumerClock = new SuspendableClock(context.clock);
     this.#batchReporter = new BatchReporter(context.clock, (notices) =>
       context.report({ kind: 'batches', notices }),
     );
@@ -117,7 +120,8 @@ export class ProducerWorker {
   }
 
   #setClock({ action }: ClockCommand): void {
-    if (action !== 'skipRequestTimeout') this.#producerClock.setSuspended(action === 'suspend');
+    if (action === 'skipToHeartbeat') this.#consumerClock.advance(HEARTBEAT_INTERVAL_MS);
+    else if (action !== 'skipRequestTimeout') this.#producerClock.setSuspended(action === 'suspend');
     else this.#producerClock.advance(this.#producer?.config['request.timeout.ms'] ?? 0);
     if (action === 'resume') this.#producerClock.advance(DELIVERY_MS);
   }
@@ -320,7 +324,7 @@ export class ProducerWorker {
       return;
     }
     const consumer = new KafkaConsumer({
-      platform: this.#platform,
+      platform: { ...this.#platform, clock: this.#consumerClock },
       config: createMemberConfig(settings, command),
     });
     this.#print(`joining group ${settings.groupId}`);

@@ -18,7 +18,8 @@ const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + ind
 /** Exceeds the sandbox's `request.timeout.ms`, and a broker's start. */
 const THINK_MS = 6_000;
 
-test.each(sample(SEEDS, { long: 3 }))('repeats the run of seed %i', async (seed) => {
+// Seed 39 resumes a processor whose session has expired.
+test.each([...new Set([39, ...sample(SEEDS, { long: 3 })])])('repeats the run of seed %i', async (seed) => {
   const original = await SimLab.start(seed % 5 === 1 ? 3 : 1);
   await pressAtRandom(original.lab, seed, 30, () => original.settle(sleep(original.lab.clock, THINK_MS)));
   const { sim, play } = await startRerun(original);
