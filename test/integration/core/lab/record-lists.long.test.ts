@@ -590,7 +590,7 @@ test('offers the last version of the last few lists until the lab is reset', asy
   expect(await listRecent()).toEqual(['orders.jsonl 19', 'mixed.csv 6']);
   const id = (await call('producers.recentLists', null))[1]?.id ?? '';
   expect(await call('producers.readList', { id, from: 0, count: 10 })).toEqual(MIXED);
-  for (const name of 'abcdef') await setList(call, process, ORDERS, { name });
+  for (const name of 'abcdef') await setList(call, sim.lab.processes.all()[0]?.id ?? '', ORDERS, { name });
   expect(await listRecent()).toEqual(['f 20', 'e 20', 'd 20', 'c 20', 'b 20']);
   expect(listFiles(sim.lab.directory)).toHaveLength(5);
   await call('lab.reset', { includeProgress: false });

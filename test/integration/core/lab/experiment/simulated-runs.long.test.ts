@@ -143,7 +143,7 @@ test('knows the records of a producer that shared its transactional ID only with
 });
 
 test.each([
-  ['an unticked send', { unticked: [4] }, 0],
+  ['an unticked send', { unticked: [3] }, 0],
   ['a change', { settings: [{ ...B, key: 'transactional.id', value: null }] }, 1],
 ])('does not give another topic the note of a commit that %s makes impossible', async (_, options, count) => {
   const lab = await startShop();
