@@ -371,6 +371,8 @@ export type SavedRunView = {
   readonly hasText: boolean;
   /** True if the file cannot be read, in which case its name and topics are empty. */
   readonly isCorrupt: boolean;
+  /** True if it has steps that can be run again. */
+  readonly hasExperiment?: boolean | undefined;
   /** True if it continued a log snapshot or ran an experiment again. */
   readonly isFromTemporaryLab?: boolean;
 };

@@ -56,6 +56,7 @@ const SUMMARY = v.object({
   omittedLogs: NAME_SAMPLE,
   hasText: v.boolean(),
   isCorrupt: v.boolean(),
+  hasExperiment: v.optional(v.boolean()),
   /** See `digestNote`. A summary without it is from an earlier version, and is not used. */
   noteDigests: v.optional(v.array(v.string())),
 });
@@ -372,6 +373,7 @@ function summarize(read: Contents | undefined, modifiedMs: number): Summary {
     ),
     hasText: story !== null && hasText(story),
     isCorrupt: read === undefined,
+    hasExperiment: read?.hasExperiment,
     noteDigests: story?.notes.map(digestNote) ?? [],
   };
 }

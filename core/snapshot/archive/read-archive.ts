@@ -59,13 +59,13 @@ export async function verifyArchive(archive: ArchiveSource): Promise<number> {
  */
 export function describeArchive(
   archive: ArchiveSource,
-): Promise<Pick<VerifiedArchive, 'manifest' | 'story'>> {
+): Promise<Pick<VerifiedArchive, 'manifest' | 'story'> & { readonly hasExperiment: boolean }> {
   return withArchive(archive, async (reader, sums) => {
     await verifyEntries(reader, archive.task);
     const story = sums.has(ARCHIVE_FILES.story)
       ? parseStory(await readWhole(reader, ARCHIVE_FILES.story)).story
       : null;
-    return { manifest: await readManifest(reader), story };
+    return { manifest: await readManifest(reader), story, hasExperiment: sums.has(ARCHIVE_FILES.experiment) };
   });
 }
 

@@ -100,7 +100,9 @@
   <div class="buttons">
     {#if isRestored && lastRun}
       <Button onclick={() => void opener.showSavedRun(lastRun)}>{t('savedRun.replay')}</Button>
-      <Button onclick={() => void labWindow.openSavedRerun(lastRun)}>{t('rerunDialog.action')}</Button>
+      {#if lastRun.hasExperiment}
+        <Button onclick={() => void labWindow.openSavedRerun(lastRun)}>{t('rerunDialog.action')}</Button>
+      {/if}
     {/if}
     {@render children()}
   </div>

@@ -83,9 +83,7 @@ export function listSavedRuns(labWindow: LabWindow, t: Translator['t']) {
     view: saved,
     icon: History,
     run: () => void opener.showSavedRun(saved),
-    // A run of the demo, which has an ending, has no experiment.
-    rerun:
-      saved.isCorrupt || saved.name.ending !== null ? undefined : () => void labWindow.openSavedRerun(saved),
+    rerun: saved.hasExperiment ? () => void labWindow.openSavedRerun(saved) : undefined,
   }));
 }
 

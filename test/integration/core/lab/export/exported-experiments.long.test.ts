@@ -2,6 +2,7 @@
 import { join } from 'pathe';
 import { assert, describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { EXPERIMENT_LIMITS, type Experiment } from '#core/lab-api/experiment/experiment.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -374,6 +375,18 @@ test.each(['quit', 'kill'])(
     expect((await expectToRepeat(next, narrowed)).omissions).toEqual(['unexported']);
   },
 );
+
+test('lists which saved runs have steps to run again', async () => {
+  const { driver, add, commit } = await start();
+  await commit(await add('orders'));
+  await driver.relaunch();
+  const { platform, cluster } = driver.sim.lab;
+  const external = new KafkaProducer({ platform, config: { 'bootstrap.servers': cluster.bootstrap } });
+  await driver.sim.settle(external.send({ topic: 'orders', value: 'paid' }).then(() => external.close()));
+  await driver.relaunch();
+  const { runs } = await driver.call('snapshots.listSavedRuns', null);
+  expect(runs.map(({ hasExperiment }) => hasExperiment)).toEqual([false, true]);
+});
 
 test('has room for the largest number of ordinary steps, and writes none that a reader would reject', async () => {
   const { driver, add } = await start();
