@@ -373,7 +373,7 @@ function summarize(read: Contents | undefined, modifiedMs: number): Summary {
     ),
     hasText: story !== null && hasText(story),
     isCorrupt: read === undefined,
-    hasExperiment: read?.hasExperiment,
+    hasExperiment: read && read.manifest.missingExperiment === undefined,
     noteDigests: story?.notes.map(digestNote) ?? [],
   };
 }

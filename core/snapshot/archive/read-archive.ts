@@ -59,13 +59,15 @@ export async function verifyArchive(archive: ArchiveSource): Promise<number> {
  */
 export function describeArchive(
   archive: ArchiveSource,
-): Promise<Pick<VerifiedArchive, 'manifest' | 'story'> & { readonly hasExperiment: boolean }> {
+): Promise<Pick<VerifiedArchive, 'manifest' | 'story'>> {
   return withArchive(archive, async (reader, sums) => {
     await verifyEntries(reader, archive.task);
     const story = sums.has(ARCHIVE_FILES.story)
       ? parseStory(await readWhole(reader, ARCHIVE_FILES.story)).story
       : null;
-    return { manifest: await readManifest(reader), story, hasExperiment: sums.has(ARCHIVE_FILES.experiment) };
+    const manifest = await readManifest(reader);
+    if (sums.has(ARCHIVE_FILES.experiment)) return { manifest, story };
+    return { manifest: { ...manifest, missingExperiment: manifest.missingExperiment ?? 'older' }, story };
   });
 }
 
