@@ -15,6 +15,7 @@
   const { t } = useText();
   const id = $props.id();
   const untitled = $derived(describeSavedRun({ ...run, name: { ...run.name, title: '' } }, t));
+  const shown = $derived(describeSavedRun(run, t));
   let title = $derived(run.name.title);
 
   function onSubmit(event: SubmitEvent): void {
@@ -28,7 +29,13 @@
   }
 </script>
 
-<Dialog isOpen title={t('savedRun.rename.title')} description={untitled.hint} initialFocus="input" {onClose}>
+<Dialog
+  isOpen
+  title={t('savedRun.rename.title')}
+  description="{shown.title} · {shown.time}"
+  initialFocus="input"
+  {onClose}
+>
   <form {id} onsubmit={onSubmit}>
     <TextField
       label={t('savedRun.rename.field')}

@@ -9,6 +9,7 @@ import { getRendererDirectory } from '#core/host/entries.ts';
 import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
 import { type Note, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
+import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { type KillableLab, launchKillableLab } from '../../../support/lab/killable-lab.ts';
 import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
 import { sample } from '../../../support/sample.ts';
@@ -18,15 +19,14 @@ import { createTestDirectory, toNativePath } from '../../../support/system/files
 const VISITS = sample([...Array(20).keys()], { long: 2 });
 
 /** Types a few notes on the latest moment of an auto-send, as the note dialog does, and returns them. */
-async function writeNotes({ client, user }: KillableLab, visit: number, random: SeededRandom) {
-  const process = await user.startProducer(`till${visit}`);
-  const { value: clients } = await client.call('producers.list', {});
-  const { settings } = requireNonNull(
-    clients.find(({ id }) => id === process),
-    'the producer',
-  );
-  await client.call('producers.configure', { process, settings: { ...settings, transactionsPerSecond: 20 } });
-  await client.call('producers.startAuto', { process });
+async function writeNotes({ client }: KillableLab, visit: number, random: SeededRandom) {
+  const name = `till${visit}`;
+  const settings = { name, transactionalId: name, topic: USED_TOPIC, transactionsPerSecond: 20 };
+  await client.call('producers.start', { ...DEFAULT_SETTINGS, ...settings });
+  const countCommits = async () =>
+    (await client.call('story.moments', { sinceSeq: 0 })).value.filter((each) => each.name === 'committed')
+      .length;
+  await expect.poll(countCommits, { timeout: 60_000 }).toBeGreaterThan(5);
   const key = toVisitDraftKey('lab', (await client.call('lab.describe', null)).startedAtMs);
   const draft = { key, title: '', description: '', editedAtMs: Date.now(), isExported: false };
   const notes: Note[] = [];
