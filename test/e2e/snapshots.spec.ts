@@ -127,15 +127,16 @@ test(
       await dialog.close();
     });
 
-    await test.step("the opened file has its own notes, and the lab's unexported ones stay readable", async () => {
+    await test.step("the opened file has its own notes, and the lab's are not offered for deletion", async () => {
       await page.getByRole('row', { name: /o-2/ }).first().click();
       await ui.addNote('Add note', 'Written later');
       await page.locator('input[type="file"]').setInputFiles(file);
       await expect(page.getByRole('banner')).toContainText('redacted');
       await dialog.openExpanded();
       await expectNotes(['A is mid-transaction', 'Still open']);
-      await notes.getByText(/^2 notes of another source/).click();
-      await expect(notes.getByText('Written later')).toBeVisible();
+      await expect(notes).not.toContainText('Written later');
+      expect(await lab.call('snapshots.listLeftovers', null)).toEqual([]);
+      expect(JSON.stringify(await lab.call('snapshots.listDrafts', null))).toContain('Written later');
     });
   },
 );
@@ -165,7 +166,9 @@ test('does not pin the notes of one run of the demo to the next', { tag: '@long'
   await expect(notes.getByRole('textbox')).toHaveValue('About the sandbox');
   await notes.getByText(/^1 note is about/).click();
   await expect(notes.getByRole('textbox').last()).toHaveValue('About the first run');
-  await expect(notes).toContainText('About its record');
+  await expect(notes).not.toContainText('About its record');
+  const [firstRun] = (await lab.call('snapshots.listSavedRuns', null)).runs;
+  expect(String((await readEntries(firstRun?.path ?? '')).get('story.json'))).toContain('About its record');
   await expect(dialog.root.getByLabel('Title')).toHaveValue('');
   await dialog.close();
   await ui.goTo('Demo');
@@ -203,15 +206,15 @@ test(
     await dialog.root.getByLabel('Title').fill('Exercise 1');
     await dialog.close();
 
-    await test.step('offer the note to another cluster, but do not pin it there', async () => {
+    await test.step('neither pin the note in another cluster, nor offer it for deletion there', async () => {
       await ui.button('1 broker').click();
       await ui.button('Restart').click();
       await expect(ui.button('3 of 3 brokers running')).toBeVisible();
       await ui.openSandbox();
       await sendRecord();
       await dialog.openExpanded();
-      await notes.getByText(/^1 note of another source/).click();
-      await expect(notes.getByRole('button', { name: /^Attach/ })).toBeVisible();
+      await expect(notes).toContainText('There are no notes yet');
+      expect(await lab.call('snapshots.listLeftovers', null)).toEqual([]);
       await expect(notes.getByRole('textbox')).toHaveCount(0);
       await dialog.close();
     });
