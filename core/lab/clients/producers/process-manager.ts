@@ -1,4 +1,4 @@
-import type { Clock } from '#core/base/clock.ts';
+import { type Clock, sleep } from '#core/base/clock.ts';
 import { createInstanceId } from '#core/base/external-process.ts';
 import { findFreeName } from '#core/base/free-name.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
@@ -223,14 +223,21 @@ export class ProcessManager {
 
   /** Removes a process, killing it if necessary. Resolves when it has exited. */
   async remove(process: LabProcess): Promise<void> {
-    await process.kill();
+    await this.#killAndDrain(process);
     this.#unregister(process.id);
   }
 
   /** Like `remove`, but the process leaves the lab before it is killed, so that no story reports that as a fault. */
-  discard(process: LabProcess): Promise<void> {
+  async discard(process: LabProcess): Promise<void> {
     this.#unregister(process.id);
-    return process.kill();
+    await this.#killAndDrain(process);
+  }
+
+  /** Lets the broker read the process's last request. A Metadata request would otherwise create a topic that is deleted next. */
+  async #killAndDrain(process: LabProcess): Promise<void> {
+    const wasAlive = process.state !== 'dead';
+    await process.kill();
+    if (wasAlive) await sleep(this.#options.clock, 1);
   }
 
   /** Begins another run in a workspace, whose first process is labelled A. */
