@@ -123,9 +123,12 @@ test('a corrected file continues with its key, asks before it sends a record aga
   await open(correct(1));
   await expect(question).toBeVisible();
   await expectNoViolations(page, 'the question about sent records');
-  await editor.getByRole('button', { name: 'Continue with the 18 records that were not sent' }).click();
-  await expect(count).toHaveText('21 records');
-  await expect(editor.getByRole('row', { name: /^next ORD-1002/ })).toContainText('박지호');
+  await editor.getByRole('button', { name: 'Continue with record 4' }).click();
+  await expect(count).toHaveText('20 records');
+  await expect(a.nextRecord).toHaveText('next ORD-1004');
+  await open(ORDERS.slice(0, 18).map((order) => order.replace('김서연', '이도윤')));
+  await editor.getByRole('button', { name: 'Continue with record 4' }).click();
+  await expect(editor.getByRole('row', { name: /^next ORD-1004/ })).toContainText('이도윤');
   await open(ORDERS.slice(1));
   await editor.getByRole('button', { name: 'Start again from the top, with all 19' }).click();
   await expect(editor.getByRole('row', { name: /^next ORD-1002/ })).toContainText('김서연');

@@ -10,16 +10,32 @@ export function countSharedRecords(former: readonly ListRecord[], edited: readon
   return differing < 0 ? former.length : differing;
 }
 
-/** Returns the records of an edited list that are not among some others. A repeated record is removed as often as it is there. */
-export function subtractRecords(edited: readonly ListRecord[], others: readonly ListRecord[]): ListRecord[] {
-  const counts = new Map<string, number>();
-  for (const text of others.map(formatContents)) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return edited.filter((record) => {
-    const text = formatContents(record);
-    const count = counts.get(text) ?? 0;
-    counts.set(text, count - 1);
-    return count <= 0;
-  });
+/** Returns a test of whether a record is among some others. */
+export function createRecordTest(others: readonly ListRecord[]): (record: ListRecord) => boolean {
+  const texts = new Set(others.map(formatContents));
+  return (record) => texts.has(formatContents(record));
+}
+
+/**
+ * Returns the position in an edited list that follows the former list's first `count` records. Each of those is still there, or was
+ * corrected if a new record has its place, or else was removed.
+ */
+export function findContinuation(
+  former: readonly ListRecord[],
+  count: number,
+  edited: readonly ListRecord[],
+): number {
+  const known = new Set(former.map(formatContents));
+  const texts = edited.map(formatContents);
+  let position = 0;
+  let nextKnown = 0;
+  for (const record of former.slice(0, count)) {
+    nextKnown = Math.max(nextKnown, position);
+    while (nextKnown < texts.length && !known.has(texts[nextKnown] ?? '')) nextKnown++;
+    if (texts[nextKnown] === formatContents(record)) position = nextKnown + 1;
+    else if (nextKnown > position) position++;
+  }
+  return position;
 }
 
 /** Ignores a record's destination, and a key that is only a part of the value, such as a field that the user has chosen. */

@@ -22,8 +22,18 @@ export const listRecord = v.object({
   headers: v.pipe(v.array(v.object({ key: v.string(), value: recordData })), v.readonly()),
   topic: v.optional(topic),
   partition: v.optional(partitionNumber),
+  /** Set if the list was continued after it, although it had not been sent. An export without unsent records empties it. */
+  isSkipped: v.optional(v.literal(true)),
 });
 export type ListRecord = v.InferOutput<typeof listRecord>;
+
+/** Stands for a skipped record in an export, so that the later records keep their positions. */
+export const OMITTED_RECORD: ListRecord = { key: null, value: null, headers: [], isSkipped: true };
+
+/** Returns true for `OMITTED_RECORD`. */
+export function isOmitted({ isSkipped, key, value }: ListRecord): boolean {
+  return isSkipped === true && key === null && value === null;
+}
 
 /**
  * The ways to read a text as records:

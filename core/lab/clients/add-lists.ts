@@ -1,7 +1,7 @@
 import type { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { LIST_TOPICS_MAX, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
-import type { ListRecord } from '#core/lab-api/records/record-list.ts';
+import { isOmitted, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
 import type { StoppedClient } from './producers/process-manager.ts';
@@ -24,8 +24,9 @@ export async function addLists(
       completed.push(client);
       continue;
     }
-    const stored = files.get(list.id) ?? (await archive?.readList(list.id, task)) ?? [];
-    files.set(list.id, stored);
+    const lines = files.get(list.id) ?? (await archive?.readList(list.id, task)) ?? [];
+    files.set(list.id, lines);
+    const stored = lines.map((record) => (record && isOmitted(record) ? null : record));
     const records = stored.filter((record) => record !== null);
     const topics = listRecordTopics(records);
     if (topics.length > LIST_TOPICS_MAX) throw labError('BAD_INPUT', recordMessage('records.corrupt'));

@@ -2,9 +2,10 @@ import type { Message } from '#core/base/message.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
-import { listActors } from '#core/lab-api/experiment/experiment-clients.ts';
+import { isSend, listActors } from '#core/lab-api/experiment/experiment-clients.ts';
 import { isSameOutcome, NO_OUTCOME, renameClients } from '#core/lab-api/experiment/outcome.ts';
 import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
+import { isOmitted } from '#core/lab-api/records/record-list.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
@@ -87,8 +88,10 @@ export class Performer implements StepTarget {
   /** Returns true if a step needs records that its list once had, but that the script lacks. */
   lacksRecords(step: ExperimentStep): boolean {
     const actor = this.findActor(step);
-    if (actor?.state !== 'running' || !actor.settings.list?.isCut) return false;
+    if (actor?.state !== 'running' || !actor.settings.list || !isSend(step)) return false;
     const { list, recordsPerTransaction } = actor.settings;
+    if (this.lab.processes.lists.find(list.id)?.slice(actor.listPosition).some(isOmitted)) return true;
+    if (!list.isCut) return false;
     if (step.call === 'producers.sendTombstone') return list.count === 0;
     const isSending = step.call === 'producers.send' || step.call === 'producers.killInTransaction';
     return isSending && actor.listPosition + recordsPerTransaction > list.count;

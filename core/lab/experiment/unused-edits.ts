@@ -1,16 +1,24 @@
 import type { InputOf } from '#core/lab-api/contract.ts';
-import { findLaunched, isSend } from '#core/lab-api/experiment/experiment-clients.ts';
-import type { StepInput } from '#core/lab-api/experiment/step-inputs.ts';
+import type { Experiment } from '#core/lab-api/experiment/experiment.ts';
+import { findLaunched, findStepList, isSend } from '#core/lab-api/experiment/experiment-clients.ts';
+import { NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
+import type { StepAction, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
-import type { Lab } from '../lab.ts';
+import type { LabContext } from '../runs/lab-context.ts';
 import { isOn } from './auto-sends.ts';
-import type { Intent } from './recorder.ts';
+import type { Intent, Recorder } from './recorder.ts';
+import { dateTopics, listTopicNames } from './step-topics.ts';
+
+type RecordingLab = LabContext & { readonly recorder: Recorder };
 
 /** An edit becomes a step only when a command uses it, so that an experiment has no step for each pause in the user's typing. */
 const EDITS = new WeakMap<LabProcess, Omit<StepInput<'producers.setRecords'>, 'process'>>();
 
 /** Adds an edit that has been applied to the unused one of a producer and its other instances. An auto-send uses it at once. */
-export function keepEdit(lab: Lab, { process: id, ...input }: InputOf<'producers.setRecords'>): void {
+export function keepEdit(
+  lab: RecordingLab,
+  { process: id, ...input }: InputOf<'producers.setRecords'>,
+): void {
   const process = lab.processes.get(id);
   const instances = lab.processes.listInstances(process);
   const { list } = process.settings;
@@ -24,7 +32,7 @@ export function keepEdit(lab: Lab, { process: id, ...input }: InputOf<'producers
 }
 
 /** Records the edits that a command is about to use: those of the producer that it makes send, or of which it launches an instance. */
-export function recordUsedEdits(lab: Lab, { action, processIds = [] }: Intent): void {
+export function recordUsedEdits(lab: RecordingLab, { action, processIds = [] }: Intent): void {
   const all = lab.processes.all();
   const actor = all.find(({ id }) => processIds.includes(id));
   const launched = findLaunched(action, actor?.settings);
@@ -33,15 +41,54 @@ export function recordUsedEdits(lab: Lab, { action, processIds = [] }: Intent): 
     if (each.settings.transactionalId === launched?.transactionalId) recordEdit(lab, each);
 }
 
-function recordEdit({ recorder, processes }: Lab, process: LabProcess): void {
+/**
+ * Returns an experiment that ends with the lists that no command has used yet. A run of it would otherwise end with an earlier version,
+ * and export that as an exercise.
+ */
+export function addUnusedLists(lab: LabContext, experiment: Experiment): Experiment {
+  const steps = [...experiment.steps];
+  const given = new Set<string | undefined>();
+  for (const process of lab.processes.all()) {
+    const [last, action] = [steps.at(-1), toAction(lab, process)];
+    const list = action && findStepList(action);
+    const isStarted = steps.some(({ started }) => started.includes(process.label));
+    if (
+      !last ||
+      !action ||
+      !list ||
+      !isStarted ||
+      given.has(list.id) ||
+      experiment.omissions.includes('laterSteps')
+    )
+      continue;
+    given.add(list.id);
+    const { waiting, autoSends, outOfSync, busy } = last;
+    steps.push({
+      ...action,
+      ...{ waiting, autoSends, outOfSync, busy },
+      started: [],
+      topics: dateTopics(lab.cluster, listTopicNames(action, [process])),
+      seq: lab.history.last,
+      atMs: lab.history.timeAt(lab.history.last) ?? last.atMs,
+      sentCount: lab.processes.lists.sentCounts.get(list.id) ?? 0,
+      outcome: NO_OUTCOME,
+    });
+  }
+  return { ...experiment, steps };
+}
+
+function recordEdit(lab: RecordingLab, process: LabProcess): void {
+  const action = toAction(lab, process);
+  if (action === undefined) return;
+  for (const each of lab.processes.listInstances(process)) EDITS.delete(each);
+  lab.recorder.add({ action, processIds: [process.id] });
+}
+
+function toAction({ processes }: LabContext, process: LabProcess): StepAction | undefined {
   const edit = EDITS.get(process);
-  if (edit === undefined) return;
-  const instances = processes.listInstances(process);
-  for (const each of instances) EDITS.delete(each);
-  // The list can have gone back since, to its top or to a record that the edit has changed.
-  const furthest = Math.max(...instances.map(({ listPosition }) => listPosition));
-  const { records: own } = edit;
+  // The list can have been started again since.
+  const furthest = Math.max(...processes.listInstances(process).map(({ listPosition }) => listPosition));
+  const own = edit?.records;
   const records = own && 'list' in own ? { ...own, position: Math.min(own.position, furthest) } : own;
-  const input = { process: process.label, ...edit, records };
-  recorder.add({ action: { call: 'producers.setRecords', input }, processIds: [process.id] });
+  return edit && { call: 'producers.setRecords', input: { process: process.label, ...edit, records } };
 }

@@ -5,7 +5,11 @@ import { formatRecordName } from '#core/format/record-content.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { toPatternKey } from '#core/lab-api/record-template.ts';
-import { countSharedRecords } from '#core/lab-api/records/compare-lists.ts';
+import {
+  countSharedRecords,
+  createRecordTest,
+  findContinuation,
+} from '#core/lab-api/records/compare-lists.ts';
 import { LIST_TOPICS_MAX, type ListSetting, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
 import { countRecordBytes, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
@@ -93,13 +97,19 @@ export async function setList(
 export async function giveList(
   lab: Lab,
   process: LabProcess,
-  records: readonly ListRecord[],
-  { position = 0, ...origin }: Omit<UploadedList, 'upload'> & Pick<ListSetting, 'isCut'>,
+  given: readonly ListRecord[],
+  { position: wanted = 0, ...origin }: Omit<UploadedList, 'upload'> & Pick<ListSetting, 'isCut'>,
 ): Promise<void> {
-  await prepareTopics(lab, process.settings, records);
+  await prepareTopics(lab, process.settings, given);
   const { lists } = lab.processes;
-  // Load the current list to compare it with the new one. A corrupt list can still be replaced.
-  await readProducerList(lab, process.settings).catch(() => undefined);
+  // A corrupt list can still be replaced.
+  const former = await readProducerList(lab, process.settings).catch(() => undefined);
+  const sentCount = lists.sentCounts.get(process.settings.list?.id ?? '') ?? 0;
+  const wasSent = createRecordTest(former?.slice(0, sentCount).filter(({ isSkipped }) => !isSkipped) ?? []);
+  const position = Math.min(wanted, given.length);
+  const records = given.map((record, index) =>
+    index < position && !wasSent(record) ? { ...record, isSkipped: true as const } : record,
+  );
   await lists.add(records, (id) => {
     const list = { id, count: records.length, topics: listRecordTopics(records), ...origin };
     lists.offer({ ...list, firstLabel: toLabel(records[0]) }, process.settings.list?.id);
@@ -107,25 +117,25 @@ export async function giveList(
   });
 }
 
-/** No instance continues after a record that the edit has changed, so every record before a position in a list has been sent. */
+/** No instance stays beyond a record that the edit has changed, so every record before a position has been sent or is marked as skipped. */
 function assignList(
   lab: Lab,
   process: LabProcess,
   list: ListSetting,
   records: readonly ListRecord[],
-  wantedPosition: number,
+  position: number,
 ): void {
   const { settings, listCheckpoint } = process;
   const former = settings.list && lab.processes.lists.find(settings.list.id);
-  const sharedCount = former ? countSharedRecords(former, records) : records.length;
-  const position = Math.min(wantedPosition, sharedCount);
-  const editedId = position > 0 ? settings.list?.id : undefined;
+  const sharedCount = former ? countSharedRecords(former, records) : 0;
+  const editedId = position > 0 && position <= sharedCount ? settings.list?.id : undefined;
   // After an edit, a restart still sends again what was not committed.
-  const committed = Math.min(editedId ? sharedCount : position, listCheckpoint.decided);
-  const checkpoint =
-    editedId && committed === listCheckpoint.decided
-      ? listCheckpoint
-      : new Checkpoint(settings.transactionalId === null ? position : committed);
+  const { decided } = listCheckpoint;
+  const isKept = editedId !== undefined && decided <= sharedCount;
+  const committed = Math.min(position, former ? findContinuation(former, decided, records) : decided);
+  const checkpoint = isKept
+    ? listCheckpoint
+    : new Checkpoint(settings.transactionalId === null ? position : committed);
   // An edited list still has the records that were sent.
   const recordTopics = position > 0 ? markFormerTopics(lab, process, records.slice(0, position)) : undefined;
   for (const each of lab.processes.listInstances(process)) {

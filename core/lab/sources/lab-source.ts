@@ -12,6 +12,7 @@ import {
 } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
+import { addUnusedLists } from '../experiment/unused-edits.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listDrafts, listPositionNotes, listTitledRecipes } from '../export/drafts.ts';
 import { createLogScanner, type ExportSource } from '../export/export-source.ts';
@@ -65,9 +66,11 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
     readStory: (task, request = {}) => readStory(lab, narrator, request, task),
     async readExperiment() {
       if (fetcher) return { missing: 'remote' };
-      const experiment = lab.recorder.read();
+      const recorded = lab.recorder.read();
+      const experiment = addUnusedLists(lab, recorded);
       if (experiment.steps.length === 0) return { missing: 'empty' };
-      const base = lab.rerun?.readBase();
+      // A run with a step of the user's is no longer its base with changes.
+      const base = experiment.steps.length === recorded.steps.length ? lab.rerun?.readBase() : undefined;
       return {
         experiment: { ...experiment, ...(base && { base }) },
         readList: (list) => readList(lab, list),

@@ -22,7 +22,13 @@ import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts'
 import { isDeletedSince } from './deleted-records.ts';
 import { listNames, type NameScope } from './names.ts';
 import { listSharedTopics } from './private-settings.ts';
-import { type TracedClient, type TracedStep, traceClients, type UsedTopic } from './trace-clients.ts';
+import {
+  type TracedClient,
+  type TracedRecords,
+  type TracedStep,
+  traceClients,
+  type UsedTopic,
+} from './trace-clients.ts';
 
 /** An export. `history` is the source's, before the scope is applied. */
 interface Export extends ResolvedSelection {
@@ -143,17 +149,17 @@ class StepSelector {
   }
 
   #isPrivate({ start, topics, records }: TracedClient): boolean {
-    const { history } = this.#export;
+    const { history, unsentRecords } = this.#export;
     // A client of an earlier visit has topics that no step names.
     const restored = start.call === 'clients.restore' ? start.input.settings : undefined;
     const earlier = restored
       ? [...(restored.launchTopics ?? []), ...listSharedTopics(history, restored)]
       : [];
     const all = [...topics, ...earlier.map((topic) => ({ ...topic, seq: 0 }))];
-    const hasDeleted = ({ seq, hasContents, sends }: (typeof records)[number]) =>
-      hasContents &&
-      sends.size > 0 &&
-      all.some((topic) => isDeletedSince(history, topic, restored ? 0 : seq));
+    const hasDeleted = (each: TracedRecords) =>
+      each.hasContents &&
+      isUsed(each, unsentRecords !== undefined) &&
+      all.some((topic) => isDeletedSince(history, topic, restored ? 0 : each.seq));
     return (
       start.seq < this.#sinceSeq || !all.every((topic) => this.#isSelected(topic)) || records.some(hasDeleted)
     );
@@ -209,7 +215,7 @@ class StepSelector {
 
   /** Removes what a step has of other clients and topics. It lasts until `endSeq`. */
   #narrow(traced: TracedStep, endSeq: number): ExperimentStep {
-    const { history, choice } = this.#export;
+    const { history, choice, unsentRecords } = this.#export;
     const { step, clients } = traced;
     const has = (letter: string) => this.#hasClient(traced, letter);
     const isOwn = ({ process }: { readonly process: string }) => has(process);
@@ -227,7 +233,12 @@ class StepSelector {
       });
     return {
       ...step,
-      input: narrowInput(traced, has, (topic) => topics.some(({ name }) => name === topic)),
+      input: narrowInput(
+        traced,
+        has,
+        (topic) => topics.some(({ name }) => name === topic),
+        unsentRecords !== undefined,
+      ),
       topics,
       started: step.started.filter(has),
       autoSends: step.autoSends?.filter(isOwn),
@@ -274,20 +285,30 @@ function hasEffect({ outcome: { records, errors, fenced } }: ExperimentStep): bo
   return records.some((row) => !row.isUncounted) || errors.length + fenced.length > 0;
 }
 
+/** Returns true if a pattern or list was sent from or, in an export with unsent records, is a producer's last. */
+function isUsed(records: TracedRecords, hasUnsentRecords: boolean): boolean {
+  const isLast = [...records.holders].some((holder) => holder.records.at(-1) === records);
+  return records.sends.size > 0 || (hasUnsentRecords && isLast);
+}
+
 function isEmptyEdit({ call, input }: ExperimentStep): boolean {
   return call === 'producers.setRecords' && (input.records ?? input.count ?? input.perSecond) === undefined;
 }
 
 /**
  * Returns a step's input with only the exported clients and topics. It also removes credentials, and
- * each pattern or list that was not sent from.
+ * each pattern or list that is not used.
  */
 function narrowInput(
   { step: { call, input, started }, given }: TracedStep,
   hasClient: (letter: string) => boolean,
   hasTopic: (topic: string) => boolean,
+  hasUnsentRecords: boolean,
 ): ExperimentStep['input'] {
-  const isNeeded = (letter = '') => given.get(letter)?.sends.size || given.get(letter)?.hasContents === false;
+  const isNeeded = (letter = '') => {
+    const records = given.get(letter);
+    return records && (!records.hasContents || isUsed(records, hasUnsentRecords));
+  };
   const narrow = <Settings extends ProducerSettings>(settings: Settings, index = 0): Settings => ({
     ...settings,
     config: omitSecrets(settings.config),

@@ -4,7 +4,7 @@ import type { LabEvent } from '#core/events/event-bus.ts';
 import type { Experiment, ExperimentView } from '#core/lab-api/experiment/experiment.ts';
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
 import { LIST_ID, type ListSetting } from '#core/lab-api/records/list-setting.ts';
-import type { ListRecord } from '#core/lab-api/records/record-list.ts';
+import { isOmitted, type ListRecord, OMITTED_RECORD } from '#core/lab-api/records/record-list.ts';
 import type { RecordTopic } from '#core/lab-api/views/lab-views.ts';
 import type { ExportedList } from '../archive/list-file.ts';
 import { loadLists } from '../archive/stored-experiment.ts';
@@ -54,7 +54,11 @@ export async function selectSandbox(
   let unsentCount = 0;
   // The lists are read twice, so that they are not all in memory at once.
   for await (const { id, records } of select())
-    if (isFinal(id)) unsentCount += records.slice(sent.counts.get(id)).filter(Boolean).length;
+    if (isFinal(id))
+      unsentCount += records.filter(
+        (record, index) =>
+          record && !isOmitted(record) && (record.isSkipped || index >= (sent.counts.get(id) ?? 0)),
+      ).length;
   async function* cutLists(): AsyncGenerator<ExportedList, void> {
     const { unsentRecords } = selected;
     for await (const list of select()) {
@@ -89,7 +93,10 @@ function omitUnsent({ id, records }: ExportedList, sent: ReturnType<typeof findS
   const tombstone = first && sent.keyedIds.has(id) ? { ...first, value: null, headers: [] } : null;
   return {
     id,
-    records: records.map((record, index) => (index < count ? record : index === 0 ? tombstone : null)),
+    records: records.map((record, index) => {
+      if (index < count) return record?.isSkipped ? OMITTED_RECORD : record;
+      return index === 0 ? tombstone : null;
+    }),
   };
 }
 

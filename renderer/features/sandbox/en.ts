@@ -99,8 +99,8 @@ export const sandboxEn = {
     'Paste JSON lines, a JSON array or one value per line, or drop a file here, such as a CSV table.',
   'compose.tooLong':
     'The text is too long to edit here, so only its start is shown. Paste or open another to replace it.',
-  'compose.sendUnsent':
-    '{count, plural, =0 {Send nothing again} one {Continue with the # record that was not sent} other {Continue with the # records that were not sent}}',
+  'compose.continue':
+    '{isAtEnd, select, true {Send nothing again} other {Continue with record {number, number}}}',
   'compose.sendAll': 'Start again from the top, with all {count, number}',
   'compose.recent': 'Recent lists',
   'compose.recentList': '{name} ({count, plural, one {# record} other {# records}})',

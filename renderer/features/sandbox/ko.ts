@@ -99,8 +99,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     'JSON Lines나 JSON 배열, 또는 한 줄에 하나씩 쓴 값을 붙여 넣으세요. CSV 같은 파일을 끌어다 놓아도 됩니다.',
   'compose.tooLong':
     '내용이 길어 앞부분만 표시하며 여기서는 편집할 수 없습니다. 바꾸려면 새 내용을 붙여 넣거나 파일을 여세요.',
-  'compose.sendUnsent':
-    '{count, plural, =0 {다시 보내지 않기} other {보내지 않은 레코드 #개만 이어서 보내기}}',
+  'compose.continue':
+    '{isAtEnd, select, true {다시 보내지 않기} other {{number, number}번째 레코드부터 이어서 보내기}}',
   'compose.sendAll': '{count, number}개 모두 처음부터 다시 보내기',
   'compose.recent': '최근 목록',
   'compose.recentList': '{name} (레코드 {count, number}개)',

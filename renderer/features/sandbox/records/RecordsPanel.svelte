@@ -60,9 +60,9 @@
     button.closest<HTMLElement>('[role="dialog"]')?.focus();
   }
 
-  function answer(editor: RecordsEditor, button: HTMLElement, isFromTop: boolean): void {
+  function answer(editor: RecordsEditor, button: HTMLElement, position: number): void {
     focusPanel(button);
-    editor.answer(isFromTop);
+    editor.answer(position);
   }
 
   async function restartAutoSends({ stoppedIds }: RecordsEditor, button: HTMLElement): Promise<void> {
@@ -142,14 +142,14 @@
     {#if editor.problem}
       <p role="alert">{format(editor.problem)}<br>{t('compose.unchanged')}</p>
       {#if editor.question}
-        {const { unsent, count } = $derived(editor.question)}
+        {const { position, count } = $derived(editor.question)}
         <div class="button-row">
-          {#if unsent.length < count}
-            <Button onclick={(event) => answer(editor, event.currentTarget, false)}>
-              {t('compose.sendUnsent', { count: unsent.length })}
+          {#if position > 0}
+            <Button onclick={(event) => answer(editor, event.currentTarget, position)}>
+              {t('compose.continue', { number: position + 1, isAtEnd: String(position === count) })}
             </Button>
           {/if}
-          <Button onclick={(event) => answer(editor, event.currentTarget, true)}>
+          <Button onclick={(event) => answer(editor, event.currentTarget, 0)}>
             {t('compose.sendAll', { count })}
           </Button>
         </div>

@@ -5,7 +5,11 @@ import { decodeUserText } from '#core/base/user-text.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { isInstanceOf } from '#core/lab-api/instances.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { countSharedRecords, subtractRecords } from '#core/lab-api/records/compare-lists.ts';
+import {
+  countSharedRecords,
+  createRecordTest,
+  findContinuation,
+} from '#core/lab-api/records/compare-lists.ts';
 import { formatRecords } from '#core/lab-api/records/format-records.ts';
 import { formatListLine, type ListSetting } from '#core/lab-api/records/list-setting.ts';
 import { type ReadResult, readRecords, requireListSize } from '#core/lab-api/records/read-records.ts';
@@ -31,13 +35,6 @@ export type RecordsMode = 'pattern' | 'list';
 type RecordsDraft = Pick<RecordsEditor, 'mode' | 'pattern' | 'topic' | 'text' | 'fileName' | 'choices'> & {
   readonly rejected: readonly RecordsMode[];
 };
-/** The two ways to continue with an edited list: all of it from the top, or only its `unsent` records after those that were `sent`. */
-interface ResendQuestion {
-  readonly sent: readonly ListRecord[];
-  readonly unsent: readonly ListRecord[];
-  readonly count: number;
-  readonly reading: ListReading;
-}
 type OwnRecords = InputOf<'producers.setRecords'>['records'];
 
 /** The fields of the open editor of a producer's records. Every valid edit is stored in the lab, which owns the records. */
@@ -59,8 +56,8 @@ export class RecordsEditor {
   records: readonly ListRecord[] = $state.raw([]);
   /** Why the last edit was not stored, or the last file not opened. */
   problem: Message | undefined = $state.raw();
-  /** Set while an edit waits for the user's answer, because it changes a record that was sent. */
-  question: ResendQuestion | undefined = $state.raw();
+  /** Set while an edit waits for the user's answer, because it changes a record that was sent. `position` follows the sent records. */
+  question: { readonly position: number; readonly count: number } | undefined = $state.raw();
   /** Whether the stored list has yet to arrive. */
   isLoading = $state(false);
   isSaving = $state(false);
@@ -82,8 +79,10 @@ export class RecordsEditor {
   #storedText = '';
   /** False if the last change replaced the whole text. */
   #isTyped = true;
-  /** The text that the user has chosen to send from the top. */
-  #restartedText: string | undefined;
+  /** The position at which the user has chosen to continue a text. */
+  #answer: { readonly text: string; readonly position: number } | undefined;
+  /** The file name of `records`. */
+  #storedName = '';
 
   constructor(labWindow: LabWindow, { id, settings }: ProcessView) {
     this.#labWindow = labWindow;
@@ -170,15 +169,10 @@ export class RecordsEditor {
     });
   }
 
-  /** Answers the `question`. */
-  answer(isFromTop: boolean): void {
-    if (this.question === undefined) return;
-    const { sent, unsent, reading: original } = this.question;
-    const { text, reading } = isFromTop
-      ? { text: this.text, reading: this.choices }
-      : formatRecords([...sent, ...unsent], original);
-    if (isFromTop) this.#restartedText = text;
-    this.choose({ text, choices: reading });
+  /** Answers the `question` with the position at which to continue. */
+  answer(position: number): void {
+    this.#answer = { text: this.text, position };
+    this.choose({});
   }
 
   /** Replaces the list with a file's. */
@@ -251,6 +245,7 @@ export class RecordsEditor {
 
   #showStored({ records, topic, name, reading: original }: StoredList): void {
     Object.assign(this, { records, topic });
+    this.#storedName = name;
     if (this.text !== '') return;
     const { text, reading, keyFields } = formatRecords(records, original);
     this.#storedText = text;
@@ -315,7 +310,7 @@ export class RecordsEditor {
     const { text, fileName: name, topic } = this;
     const { records, reading, keyFields } = readRecords(text, { ...this.choices, fileName: name });
     this.reading = { reading, keyFields };
-    const position = this.#findPosition(records, reading);
+    const position = this.#findPosition(records);
     const lines = records.map((record) => formatListLine({ ...record, topic: record.topic ?? topic }));
     const upload = await uploadFile(
       this.#labWindow.session,
@@ -325,23 +320,29 @@ export class RecordsEditor {
     await set({ upload, name, reading, position });
     this.records = records;
     this.#storedText = text;
-    this.#restartedText = undefined;
+    this.#storedName = name;
+    this.#answer = undefined;
   }
 
   /**
    * Returns where an edited list continues: after the sent records if it still starts with them, and at its top if it is another list.
    * @throws {MessageError} Otherwise, until the user has answered the `question`.
    */
-  #findPosition(records: readonly ListRecord[], reading: ListReading): number {
+  #findPosition(records: readonly ListRecord[]): number {
     const sent = this.records.slice(0, this.#position);
     const sharedCount = countSharedRecords(sent, records);
     if (sharedCount === sent.length) return sharedCount;
-    const unsent = subtractRecords(records, sent);
-    // Typing can be undone, and a list that had gone back to its top would then send the record again.
-    const isEdit = this.#isTyped && subtractRecords(records, this.records).length < records.length;
-    const isRelated = unsent.length < records.length || isEdit || this.text === this.#storedText;
-    if (!isRelated || this.text === this.#restartedText) return 0;
-    this.question = { sent, unsent, count: records.length, reading };
+    if (this.#answer?.text === this.text) return Math.min(this.#answer.position, records.length);
+    const keys = new Set(sent.flatMap(({ key }) => (typeof key === 'string' ? key : [])));
+    const isVersion =
+      (this.fileName !== '' && this.fileName === this.#storedName) ||
+      this.text === this.#storedText ||
+      records.some(({ key }) => typeof key === 'string' && keys.has(key)) ||
+      // Typing can be undone, and a list that had gone back to its top would then send the record again.
+      records.some(createRecordTest(this.#isTyped ? this.records : sent));
+    // A single record is changed in order to send it again.
+    if (!isVersion || Math.max(records.length, this.records.length) === 1) return 0;
+    this.question = { position: findContinuation(this.records, sent.length, records), count: records.length };
     throw new MessageError(recordMessage('records.sentChanged', { number: sharedCount + 1 }));
   }
 }

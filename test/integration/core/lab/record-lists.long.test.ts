@@ -611,6 +611,18 @@ test('sends no committed record again after a pattern has briefly replaced the l
   expect(await readKeys()).toEqual(['ORD-1001', 'ORD-1002']);
 });
 
+test.each([
+  ['corrected', ORDERS.with(0, { key: 'fixed', value: 'v', headers: [] }), 3],
+  ['removed', ORDERS.slice(1), 2],
+])('sends again only what was not committed after a committed record was %s', async (_, edited, position) => {
+  const { call, press, readKeys } = await startWith(ORDERS);
+  for (const name of ['send', 'send', 'commit', 'send'] as const) await press(`producers.${name}`, A);
+  await setList(call, 'A', edited, { position });
+  expect(await listNext(call)).toEqual(['ORD-1004']);
+  for (const name of ['kill', 'restart', 'send', 'commit'] as const) await press(`producers.${name}`, A);
+  expect(await readKeys()).toEqual(['ORD-1001', 'ORD-1002', 'ORD-1003']);
+});
+
 test('lets no instance skip a record that an edit has changed', async () => {
   const { call, press } = await startWith(ORDERS);
   for (const name of ['send', 'commit', 'startSecondInstance'] as const) await press(`producers.${name}`, A);

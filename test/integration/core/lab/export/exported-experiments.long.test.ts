@@ -376,6 +376,25 @@ test.each(['quit', 'kill'])(
   },
 );
 
+test('gives the exercise of a rehearsal the last list, although nothing was sent from it', async () => {
+  const { driver, add, commit } = await start();
+  const process = await add('orders');
+  await setList(driver.call, process, toOrders('PRIVATE', 3).with(0, toOrder('ORD-0')));
+  await commit(process);
+  await setList(driver.call, process, toOrders('ORD', 3), { position: 1 });
+  const expectLastList = async (source = {}) => {
+    const { sim, play } = await startRerun(driver.sim, source);
+    await play();
+    const text = await readText(await new ReplayLab(sim).export({ unsentRecords: 'final' }));
+    expect([text.includes('ORD-2'), text.includes('PRIVATE')]).toEqual([true, false]);
+  };
+  await expectLastList();
+  await driver.relaunch();
+  await expectLastList(
+    await driver.open((await driver.call('snapshots.listSavedRuns', null)).runs[0]?.path ?? ''),
+  );
+});
+
 test('lists which saved runs have steps to run again', async () => {
   const { driver, add, commit } = await start();
   await commit(await add('orders'));

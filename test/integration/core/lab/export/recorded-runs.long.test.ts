@@ -240,6 +240,18 @@ test('keeps only a program’s topic unticked once the lab is emptied', async ()
   expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['PRIVATE-topic']);
 });
 
+test('keeps a topic unticked in the run that Start afresh has saved', async () => {
+  const driver = await ReplayLab.start();
+  await runRecipe(driver, 'zombie');
+  await driver.calls['snapshots.setTicked']({ topics: ['payments'], isTicked: false });
+  await driver.sim.startAfresh();
+  await driver.relaunch();
+  const saved = await driver.open((await driver.calls['snapshots.listSavedRuns'](null)).runs[0]?.path ?? '');
+  expect(await driver.calls['snapshots.listUnticked'](saved)).toEqual(['payments']);
+  await driver.calls['snapshots.setTicked']({ ...saved, topics: ['payments'], isTicked: true });
+  expect(await driver.calls['snapshots.listUnticked'](saved)).toEqual([]);
+});
+
 test('offers a recipe’s text for its topics alone or for a saved run, which shares the unticked topics', async () => {
   const driver = await ReplayLab.start();
   const { sim, calls } = driver;

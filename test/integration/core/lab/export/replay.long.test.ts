@@ -468,7 +468,6 @@ describe("the sandbox's story", () => {
       toHeadline('stored', { count: 1, client: 'B' }),
       toHeadline('process', { change: 'killed', isOpen: 'false' }),
       'Producer C replaced A, whose epoch is fenced.',
-      toHeadline('process', { client: 'B', change: 'killed', isOpen: 'false' }),
       'The topic other was deleted.',
     ]);
   });

@@ -2,9 +2,10 @@
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
-import { formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
+import { ask, startRerun } from '../../../../support/lab/experiment-user.ts';
 import { findMarkers } from '../../../../support/lab/find-markers.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { setList } from '../../../../support/lab/set-list.ts';
@@ -15,6 +16,9 @@ const [FIRST = 1, LAST = FIRST] = (process.env['DELETION_SEEDS'] ?? '1-4').split
 const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index);
 const NOTE = 'Leave the parcel with the neighbour if nobody opens the door. '.repeat(2);
 const toMarker = ({ key }: ListRecord) => String(key).slice(0, 'MK0000'.length);
+
+/** Returns true if a seed continues after records that it has changed, instead of starting again. */
+const skips = (seed: number) => seed % 2 === 0;
 
 /** Returns the markers of the records that a lab's producers have passed to `send()`. */
 function listSent({ lab }: SimLab): string[] {
@@ -54,10 +58,12 @@ async function useLists(driver: ReplayLab, seed: number, sent: Set<string>): Pro
     const command = canSend && random.nextInt(2) ? 'send' : commands[random.nextInt(commands.length)];
     if (command === 'edit' || command === 'replace') {
       const edited = records.toSpliced(random.nextInt(10), random.nextInt(3), ...createOrders(1));
+      const former = records;
       records = command === 'edit' ? edited : createOrders(12);
-      // Unlike the window, it asks to continue even after a record that it has changed.
+      const canContinue =
+        skips(seed) || former.slice(0, list?.position).every((each, index) => each === records[index]);
       for (const { id } of transactionalId === null ? clients : [client])
-        await setList(driver.call, id, records, { position: list?.position ?? 0 });
+        await setList(driver.call, id, records, { position: (canContinue && list?.position) || 0 });
     } else if (command !== 'auto') await lab.press(`producers.${command}` as 'producers.send', { process });
     else if (canSend) {
       await lab.press('producers.startAuto', { process });
@@ -86,8 +92,11 @@ test.each(SEEDS)(
       const whole = await driver.export({ ...source, unsentRecords: 'final' });
       expect(await listUnsent(whole, sent)).toEqual(last.filter((marker) => !sent.has(marker)).sort());
       expect([...(await findMarkers(whole))]).toEqual(expect.arrayContaining(last));
-      const view = await (await startRerun(driver.sim, await driver.open(path))).play();
-      expect(view.verdict, formatPlayed(view)).toBe('same');
+      // A skipped record that was sent after all, as after Start again, is only in the logs.
+      const { verdict, text } = await ask(driver.sim, await driver.open(path));
+      expect(verdict === 'same' || (text === labMessage('lab.rerun.cutList').text && skips(seed)), text).toBe(
+        true,
+      );
       return whole;
     };
     await check(await driver.open(await check({})));

@@ -40,7 +40,7 @@ function createInput(name: string, topic: string): unknown {
     ...fill('onlyErrors includeIdle verifiesFiles', true),
     ...fill('text file download archiveId groupId clientId searchId process', topic),
     ...fill('a b', {}),
-    id: name.startsWith('opened.') ? 'o1' : 1,
+    id: /^(opened|producers)\./.test(name) ? 'o1' : 1,
     source: name === 'snapshots.planCopy' ? 'o1' : undefined,
     figure: { diagram: 'lanes', panels: [{ clientIds: [], topics: [topic] }] },
     step: name.startsWith('demo.') ? 0 : '',
