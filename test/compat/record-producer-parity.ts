@@ -46,7 +46,8 @@ const RECORDERS: { readonly [name: string]: () => void } = {
       writeFileSync(path(`consumer-jaas-${release}.json`), recordConsumerJaas(release));
   },
   tables: () => {
-    for (const release of RELEASES) {
+    // No profile follows 4.4.0, but Doctor must know its keys.
+    for (const release of [...RELEASES, '4.4.0']) {
       writeFileSync(path(`tables-${release}.tsv`), runJava(release, 'SettingTables.java', []));
     }
   },

@@ -15,6 +15,23 @@ const MAX_EDIT_DISTANCE = 2;
 const SERIALIZER_KEY =
   /^(?:spring\.(?:json|deserializer)\.|schema\.registry\.|basic\.auth\.|(?:key|value)\.subject\.name\.strategy$|specific\.avro\.reader$|auto\.register\.schemas$|use\.latest\.version$)/;
 
+const COMMON_KEYS_4_4 = [
+  'bootstrap.resolve.timeout.ms',
+  'metadata.cluster.check.enable',
+  'sasl.oauthbearer.allow.unverified.audience',
+  'sasl.oauthbearer.allow.unverified.issuer',
+];
+/** The settings that kafka-clients 4.4.0 has and the newest profile lacks. */
+const NEWER_KEYS = {
+  producer: [
+    ...COMMON_KEYS_4_4,
+    'buffer.memory.allocation.strategy',
+    'client.rack',
+    'partitioner.rack.aware',
+  ],
+  consumer: COMMON_KEYS_4_4,
+};
+
 /** Returns true for an application's own key that names a topic, such as `output.topic.name`. */
 export function isTopicName(key: string): boolean {
   return /topics?(?:[._-]?names?)?$/i.test(key);
@@ -36,9 +53,14 @@ export function classifyKey(
   const profilesWithKey = CLIENT_PROFILES.filter((candidate) =>
     hasKey(CLIENT_TABLES[client][candidate], key),
   );
-  if (profilesWithKey.some((candidate) => candidate > profile)) return 'later';
+  if (profilesWithKey.some((candidate) => candidate > profile) || NEWER_KEYS[client].includes(key))
+    return 'later';
   if (profilesWithKey.length > 0) return 'earlier';
-  if (CLIENT_PROFILES.some((candidate) => hasKey(CLIENT_TABLES[other][candidate], key))) return other;
+  if (
+    NEWER_KEYS[other].includes(key) ||
+    CLIENT_PROFILES.some((candidate) => hasKey(CLIENT_TABLES[other][candidate], key))
+  )
+    return other;
   if (CLIENT_PROFILES.some((candidate) => hasKey(ADMIN_TABLES[candidate], key))) return 'admin';
   return SERIALIZER_KEY.test(key) || isTopicName(key) ? 'custom' : null;
 }

@@ -5,6 +5,8 @@ export const compareMessage = defineMessages({
   'compare.notProducer': '{process} has no records of its own. Select a producer.',
   'compare.unknownSetting': '{setting} is not a producer setting.',
   'compare.misspeltSetting': '{setting} is not a producer setting. Did you mean {nearest}?',
+  'compare.laterSetting':
+    '{setting} requires a newer client. The built-in producer follows kafka-clients {release}, so every row would be the same.',
   'compare.unimplemented':
     'The built-in client does not implement {setting}, so every row would be the same.',
   'compare.reserved':
@@ -19,6 +21,8 @@ export const compareMessagesKo: Translation<typeof compareMessage> = {
   'compare.notProducer': '{process}에는 직접 보내는 레코드가 없습니다. 프로듀서를 선택하세요.',
   'compare.unknownSetting': '프로듀서에는 {setting} 설정이 없습니다.',
   'compare.misspeltSetting': '프로듀서에는 {setting} 설정이 없습니다. {nearest} 설정을 찾으시나요?',
+  'compare.laterSetting':
+    '{setting} 설정은 이후 버전에 추가되었습니다. 내장 프로듀서는 kafka-clients {release} 기준이므로 모든 행이 같게 나옵니다.',
   'compare.unimplemented': '내장 클라이언트는 {setting} 설정을 구현하지 않아서 모든 행이 같게 나옵니다.',
   'compare.reserved':
     '비교는 별도 클러스터에서 트랜잭션 없이 실행하므로 {setting} 설정은 지정할 수 없습니다.',

@@ -1,7 +1,8 @@
 /** Checks the settings of a comparison before anything starts. */
 import type { Message } from '#core/base/message.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { findNearestKey, hasKey } from '#core/config/analysis/unknown-key.ts';
+import { classifyKey, findNearestKey, hasKey } from '#core/config/analysis/unknown-key.ts';
+import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import { IMPLEMENTED_PRODUCER_KEYS } from '#core/config/client/implemented-keys.ts';
 import { CLIENT_TABLES } from '#core/config/client/profile-tables.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
@@ -83,6 +84,8 @@ function findProblem(
   const reserved = RESERVED_KEYS.find((key) => key === setting || key in config);
   if (reserved) return compareMessage('compare.reserved', { setting: reserved });
   const table = CLIENT_TABLES.producer[profile ?? '4.x'];
+  if (classifyKey(setting, profile ?? '4.x', 'producer') === 'later')
+    return compareMessage('compare.laterSetting', { setting, release: RELEASE_BY_PROFILE[profile ?? '4.x'] });
   if (!hasKey(table, setting)) {
     const nearest = findNearestKey(setting, table);
     return nearest === null

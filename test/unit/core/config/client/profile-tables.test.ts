@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { classifyKey } from '#core/config/analysis/unknown-key.ts';
 import { CLIENT_PROFILES, RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import { ADMIN_TABLES, CONSUMER_TABLES, PRODUCER_TABLES } from '#core/config/client/profile-tables.ts';
 import type { ConfigTable } from '#core/config/definition/config-def.ts';
@@ -50,4 +51,16 @@ describe.each(CLIENT_PROFILES)('client config definitions for %s', (profile) => 
       recorded.filter(([table_]) => table_ === name).map(formatJavaRow),
     );
   });
+});
+
+test.each([
+  ['producer', 'ProducerConfig'],
+  ['consumer', 'ConsumerConfig'],
+] as const)('knows every %s setting of kafka-clients 4.4.0', (client, name) => {
+  const owners = fs
+    .readFileSync('test/fixtures/producer-parity/tables-4.4.0.tsv', 'utf8')
+    .split('\n')
+    .map((line) => line.split('\t'))
+    .flatMap(([table, key = '']) => (table === name ? [classifyKey(key, '4.x', client)] : []));
+  expect(new Set(owners)).toEqual(new Set(['here', 'later']));
 });
