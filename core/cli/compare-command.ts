@@ -107,17 +107,29 @@ function parsePlan({ vary: [vary = '', ...others], partitions, rate }: CompareAr
 function printJson(view: CompareView, reading: ListReading): void {
   const { plan, workload, config } = view;
   const { headline, findings, notes } = describeComparison(view, 'en');
+  const rankings = rankRows(view);
   const report = {
     setting: plan.setting,
-    rows: listFigures(view).map((row, index) => ({ ...row, errors: view.rows[index]?.errors })),
-    clearDifferences: rankRows(view).flatMap(({ metric, worst }) => (worst ? metric : [])),
+    rows: listFigures(view).map((row, index) => ({
+      ...row,
+      errors: view.rows[index]?.errors,
+      recordsByPartition: view.rows[index]?.recordsByPartition,
+    })),
+    clearDifferences: rankings.flatMap(({ metric, worst }) => (worst ? metric : [])),
+    missedPercent: Object.fromEntries(
+      rankings.flatMap(({ metric, leaders, missedPercent }) =>
+        leaders.length > 1 ? [[metric, missedPercent]] : [],
+      ),
+    ),
     conclusion: [headline, ...findings].join(' '),
     notes,
     workload: {
       records: workload.records,
       bytes: workload.bytes,
       partitions: plan.partitions,
+      replicas: view.replicas,
       rate: plan.rate,
+      rounds: view.rounds,
     },
     config,
     reading,

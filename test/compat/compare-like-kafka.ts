@@ -1,22 +1,37 @@
 /**
- * Checks that `fencepost compare` reports the bytes that the Java producer leaves on Apache Kafka, with every codec and full batches.
+ * Checks that `fencepost compare` reports the bytes that a running Java producer leaves on Apache Kafka, with every codec and full batches.
  * Usage: compare-like-kafka.ts [FILE…]. Without files, it generates orders and log lines.
  */
 import { execFile } from 'node:child_process';
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { decodeData } from '#core/lab/clients/producers/producer-plan.ts';
-import { OFFERED_SETTINGS } from '#core/lab-api/compare/compare-contract.ts';
+import { COMPARE_PRESETS } from '#core/lab-api/compare/compare-contract.ts';
 import { readRecords } from '#core/lab-api/records/read-records.ts';
 import { type Cluster, startKafka } from './support/clusters.ts';
 import { runWithKafka } from './support/java.ts';
 
 const KAFKA_PORT = 19280;
 const TOLERANCE = 0.05;
-const CODECS = OFFERED_SETTINGS['compression.type'].join(',');
+const CODECS = String(COMPARE_PRESETS.get('compression.type')?.values);
 /** Long enough that only full batches are sent. */
 const LINGER = 'linger.ms=10000';
+/** The Java producer sends the records this often to learn their compression ratio, and as often again to be measured. */
+const PASSES = 20;
+
+/** Returns the bytes per record of a segment's batches from an offset on. */
+function measureRecordBytes(path: string, fromOffset: number): number {
+  const log = readFileSync(path);
+  let [bytes, records] = [0, 0];
+  for (let position = 0, size = 0; position < log.length; position += size) {
+    size = 12 + log.readInt32BE(position + 8);
+    if (log.readBigInt64BE(position) < fromOffset) continue;
+    bytes += size;
+    records += log.readInt32BE(position + 57);
+  }
+  return bytes / records;
+}
 
 function generateFiles(directory: string): readonly string[] {
   let seed = 1;
@@ -47,7 +62,11 @@ async function checkFile(kafka: Cluster, path: string, prefix: string): Promise<
     ({ key, value }) =>
       `${decodeData(key)?.toString('base64') ?? '-'} ${decodeData(value)?.toString('base64')}\n`,
   );
-  await runWithKafka('ListProducer.java', [kafka.bootstrap, prefix, CODECS, LINGER], lines.join(''));
+  await runWithKafka(
+    'ListProducer.java',
+    [kafka.bootstrap, prefix, CODECS, String(2 * PASSES), LINGER],
+    lines.join(''),
+  );
   const command = [
     'compare',
     '--records',
@@ -61,7 +80,8 @@ async function checkFile(kafka: Cluster, path: string, prefix: string): Promise<
   const { stdout } = await promisify(execFile)(process.execPath, ['dist/cli.cjs', ...command]);
   const { rows } = JSON.parse(stdout) as { rows: readonly { value: string; bytesOnDisk: number }[] };
   const deviations = rows.map(({ value, bytesOnDisk }) => {
-    const { size } = statSync(join(kafka.logDirectory, `${prefix}-${value}-0`, `${'0'.repeat(20)}.log`));
+    const segment = join(kafka.logDirectory, `${prefix}-${value}-0`, `${'0'.repeat(20)}.log`);
+    const size = Math.round(records.length * measureRecordBytes(segment, PASSES * records.length));
     const deviation = bytesOnDisk / size - 1;
     process.stdout.write(
       `${path} ${value}: Kafka ${size}, Fencepost ${bytesOnDisk} (${(deviation * 100).toFixed(1)} %)\n`,

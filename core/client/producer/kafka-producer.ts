@@ -86,9 +86,12 @@ export class KafkaProducer {
     manager.updateTransactionVersion(true);
   }
 
-  /** Forgets how well a topic's batches compress, as Java's `CompressionRatioEstimator.resetEstimation` does. */
-  resetCompressionEstimate(topic: string): void {
-    this.#accumulator.factory.resetCompressionEstimate({ topic, compressionRatio: 1 });
+  /**
+   * Sets the expected ratio of compressed to uncompressed size, which the producer otherwise learns over up to 200 batches.
+   * @see Kafka's `CompressionRatioEstimator.setEstimation`
+   */
+  setCompressionEstimate(topic: string, ratio: number): void {
+    this.#accumulator.factory.ratioEstimator.set(topic, ratio);
   }
 
   /** Starts a transaction locally. It starts on the coordinator with the first record or offset commit. */

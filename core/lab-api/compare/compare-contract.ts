@@ -10,20 +10,21 @@ export const COMPARE_VALUES_MAX = 8;
 export const COMPARE_PARTITIONS_MAX = 100;
 /** The highest pace, in records per second. */
 export const COMPARE_RATE_MAX = 100_000;
-/** The number of times that each value is measured. */
-export const COMPARE_ROUNDS = 5;
 /** The value that leaves a setting unset. */
 export const DEFAULT_VALUE = 'default';
 
-/** The settings that the course teaches, with the values to start from. Any other producer setting can be varied too. */
-export const OFFERED_SETTINGS = {
-  'compression.type': ['none', 'gzip', 'snappy', 'lz4', 'zstd'],
-  'linger.ms': ['0', '5', '20', '100'],
-  'batch.size': ['1024', '16384', '131072'],
-  'partitioner.class': [DEFAULT_VALUE, 'RoundRobinPartitioner'],
-  acks: ['0', '1', 'all'],
-  'enable.idempotence': ['true', 'false'],
-} as const satisfies { readonly [setting: string]: readonly string[] };
+/** The values to start from, and the pace at which their effect can be seen: records per second, or 0 for full speed. */
+type Preset = Pick<ComparePlan, 'values' | 'rate'>;
+
+/** The settings that the course teaches. Any other producer setting can be varied too. */
+export const COMPARE_PRESETS: ReadonlyMap<string, Preset> = new Map([
+  ['compression.type', { values: ['none', 'gzip', 'snappy', 'lz4', 'zstd'], rate: 0 }],
+  ['linger.ms', { values: ['0', '5', '20', '100'], rate: 1_000 }],
+  ['batch.size', { values: ['1024', '16384', '131072'], rate: 0 }],
+  ['partitioner.class', { values: [DEFAULT_VALUE, 'RoundRobinPartitioner'], rate: 1_000 }],
+  ['acks', { values: ['0', '1', 'all'], rate: 0 }],
+  ['enable.idempotence', { values: ['true', 'false'], rate: 0 }],
+]);
 
 const shortText = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(200));
 
@@ -38,7 +39,7 @@ const comparePlan = v.object({
 /** The setting to vary, its values, and how the records are sent. */
 export type ComparePlan = v.InferOutput<typeof comparePlan>;
 
-/** The measurements of one value. Each has the median and the range of the rounds. */
+/** The measurements of one value. Each has the median of the rounds and, except for `records`, its confidence interval. */
 export type CompareRow = {
   readonly value: string;
   /** The records in the log. */
@@ -53,8 +54,15 @@ export type CompareRow = {
   /** A round's median time from `send()` to the acknowledgement. Null, like `recordsPerSecond`, if the records were too few to time. */
   readonly latencyMs: SummaryStats | null;
   readonly recordsPerSecond: SummaryStats | null;
-  /** The most records that failed or did not reach the log in one round. */
+  /** The records in each partition, in the round whose fullest partition is the median. Null unless a partitioner setting is varied. */
+  readonly recordsByPartition: readonly number[] | null;
+  /** The records in a round's fullest partition. Null whenever `recordsByPartition` is. */
+  readonly fullestPartition: SummaryStats | null;
+  /** True if all records of a partition fitted in one batch, so that only `flush()` ended it. */
+  readonly hasSingleBatches: boolean;
+  /** The most records that failed or did not reach the log in one round, including the warm-up. */
   readonly failed: number;
+  readonly hasFailedOnlyInWarmUp: boolean;
   /** The names of the exceptions that those records got. */
   readonly errors: readonly string[];
   /** The Java client's log messages about settings that this value overrides. */
@@ -69,6 +77,8 @@ export type CompareWorkload = {
   /** The records of one round, and the size of their keys, values and headers. */
   readonly records: number;
   readonly bytes: number;
+  /** The records of one round that have a key. */
+  readonly keyed: number;
   /** The length of the list. A paced round may send only its start. */
   readonly listed: number;
   /** True if records name a topic or a partition, which a comparison ignores. */
@@ -85,6 +95,10 @@ export type CompareView = {
     readonly isTransactional: boolean;
   } | null;
   readonly workload: CompareWorkload;
+  /** The number of times that each value was measured, without the warm-up. */
+  readonly rounds: number;
+  /** The replicas of each partition, which is also the number of brokers. */
+  readonly replicas: 1 | 3;
   /** The other settings: those that were given, and the defaults of those that decide the batches. */
   readonly config: { readonly [key: string]: string };
   /** The given settings that the built-in client does not implement. */

@@ -2,7 +2,7 @@
 import { formatMessage } from '#core/base/format-message.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import type { ScenarioLanguage } from '../views/scenario-text.ts';
-import { COMPARE_ROUNDS, type CompareRow, type CompareView } from './compare-contract.ts';
+import { COMPARE_PRESETS, type CompareRow, type CompareView, DEFAULT_VALUE } from './compare-contract.ts';
 import { COMPARE_TEXT, type CompareTextKey } from './compare-text.ts';
 import { listRowsBelowPace, type RankedRow, type Ranking, rankRows } from './rank-rows.ts';
 
@@ -16,17 +16,21 @@ export const COMPARE_METRICS = [
   'latencyMs',
   'recordsPerSecond',
 ] as const;
-export type CompareMetric = (typeof COMPARE_METRICS)[number];
+type ColumnId = (typeof COMPARE_METRICS)[number] | 'fullestPartition' | 'failed';
 
 /** The factor between two rounds above which a count's median alone would mislead. */
 const COUNT_SPREAD = 1.2;
+/** The most partitions whose records a cell lists one by one. */
+const LISTED_PARTITIONS_MAX = 8;
+/** A difference that could have been missed is stated from this size on. */
+const MISSED_PERCENT_MIN = 5;
 
 /** One measurement in the table. */
 export interface CompareCell {
   /** The median, or null for an empty cell. */
   readonly value: number | null;
   readonly text: string;
-  /** The range of a time, such as `3.6–4.9`, or of a count that varied; otherwise empty. */
+  /** The range of a time, such as `3.6–4.9`, or of a count that varied, or the records in each partition; otherwise empty. */
   readonly range: string;
 }
 
@@ -37,8 +41,8 @@ export interface ComparisonText {
   readonly findings: readonly string[];
   /** The heading of the rows' labels. */
   readonly setting: string;
-  /** Has `failed` only if a record failed. */
-  readonly columns: readonly { readonly id: CompareMetric | 'failed'; readonly title: string }[];
+  /** Has `fullestPartition` only for a partitioner setting, and `failed` only if a record failed. */
+  readonly columns: readonly { readonly id: ColumnId; readonly title: string }[];
   /** Labels are unique, and there is one cell for each column. */
   readonly rows: readonly { readonly label: string; readonly cells: readonly CompareCell[] }[];
   /** The paragraphs below the table: the workload, and the limits of the measurement. */
@@ -61,14 +65,17 @@ export function describeComparison(view: CompareView, language: ScenarioLanguage
     language === 'ko' ? items.join(', ') : new Intl.ListFormat('en-GB', { type }).format(items);
   const label = (row: CompareRow): string => {
     const equal = rows.filter(({ value }) => value === row.value);
-    return equal.length > 1 ? `${row.value} #${equal.indexOf(row) + 1}` : row.value;
+    const isDefaultPartitioner = plan.setting === 'partitioner.class' && row.value === DEFAULT_VALUE;
+    const value = isDefaultPartitioner ? say('defaultPartitioner', { keys: classifyKeys(view) }) : row.value;
+    return equal.length > 1 ? `${value} #${equal.indexOf(row) + 1}` : value;
   };
-  // A codec's name says what it is, but `0` or `true` does not.
-  const prefix = plan.setting === 'compression.type' ? '' : `${plan.setting}=`;
+  // The name of a codec or a partitioner says what it is, but `0` or `true` does not.
+  const prefix = ['compression.type', 'partitioner.class'].includes(plan.setting) ? '' : `${plan.setting}=`;
   const name: Writer['name'] = (...named) => join(named.map(({ row }) => prefix + label(row)));
   const writer = { view, say, join, name };
   const [headline = '', ...findings] = conclude(writer);
-  const ids = [...COMPARE_METRICS, ...(rows.some(({ failed }) => failed > 0) ? (['failed'] as const) : [])];
+  const optional = (['fullestPartition', 'failed'] as const).filter((id) => rows.some((row) => row[id]));
+  const ids = [...COMPARE_METRICS, ...optional];
   return {
     headline,
     findings,
@@ -79,16 +86,28 @@ export function describeComparison(view: CompareView, language: ScenarioLanguage
   };
 }
 
-function formatFigure(metric: CompareMetric | 'failed', value: number): string {
+/** Returns how many of the records the default partitioner places by their key. */
+function classifyKeys({ workload, config }: CompareView): 'none' | 'some' | 'all' {
+  if (workload.keyed === 0 || config['partitioner.ignore.keys']?.toLowerCase() === 'true') return 'none';
+  return workload.keyed < workload.records ? 'some' : 'all';
+}
+
+function formatFigure(metric: ColumnId, value: number): string {
   const isSmall = metric === 'latencyMs' ? value < 100 : metric === 'recordsPerBatch' && value < 10;
   const digits = metric === 'ratio' || (metric === 'latencyMs' && value < 1) ? 2 : Number(isSmall);
   return value.toLocaleString('en-US', { minimumFractionDigits: digits, maximumFractionDigits: digits });
 }
 
-function toCell(row: CompareRow, id: CompareMetric | 'failed'): CompareCell {
+function toCell(row: CompareRow, id: ColumnId): CompareCell {
   if (id === 'failed') return { value: row.failed, text: formatFigure(id, row.failed), range: '' };
   const stats = row[id];
   if (stats === null) return { value: null, text: '', range: '' };
+  if (id === 'fullestPartition') {
+    const counts = row.recordsByPartition ?? [];
+    const ends = new Set([Math.min(...counts), Math.max(...counts)].map((count) => formatFigure(id, count)));
+    const range = counts.length <= LISTED_PARTITIONS_MAX ? counts.join(' / ') : '';
+    return { value: Math.max(...counts), text: [...ends].join('–'), range };
+  }
   const isTime = id === 'latencyMs' || id === 'recordsPerSecond';
   const hasVaried = (id === 'batches' || id === 'requests') && stats.max > stats.min * COUNT_SPREAD;
   const range = isTime || hasVaried ? `${formatFigure(id, stats.min)}–${formatFigure(id, stats.max)}` : '';
@@ -101,7 +120,8 @@ function conclude(writer: Writer): readonly string[] {
   const { rows, workload } = view;
   const failures = rows.flatMap((row) => {
     const params = { name: name({ row }), records: workload.records, failed: row.failed };
-    if (row.failed > 0) return say('failed', { ...params, errors: row.errors.join(', ') || 'none' });
+    const cause = { errors: row.errors.join(', ') || 'none', isWarmUp: String(row.hasFailedOnlyInWarmUp) };
+    if (row.failed > 0) return say('failed', { ...params, ...cause });
     return row.records.max > workload.records ? say('duplicated', params) : [];
   });
   const stored = rows.filter(({ failed }) => failed === 0);
@@ -111,10 +131,15 @@ function conclude(writer: Writer): readonly string[] {
   const belowPace = slow.length > 0 ? [say('belowPace', { names: name(...slow), rate: view.plan.rate })] : [];
   // The sizes of a few records say nothing about those of full batches, so they get no verdict.
   if (unfilled.length > 0 && unfilled.length === stored.length)
-    return [...failures, say('unfilled'), ...belowPace, ...untimed];
+    return [...failures, say('unfilled'), ...belowPace, ...untimed, ...advise(writer, [])];
   const rankings = rankRows(view);
   const same = rankings.filter(({ worst }) => !worst);
   const tied = rankings.filter(({ worst, leaders }) => worst && leaders.length > 1);
+  const missed = rankings
+    .filter(({ missedPercent }) => missedPercent >= MISSED_PERCENT_MIN)
+    .map(({ metric, missedPercent }) =>
+      say('percentIn', { percent: missedPercent, metric: say('metric', { metric }) }),
+    );
   const listMetrics = (group: readonly Ranking[]) =>
     join(
       group.map(({ metric }) => say('metric', { metric })),
@@ -127,11 +152,37 @@ function conclude(writer: Writer): readonly string[] {
       say('tied', { names, metrics: listMetrics(group) }),
     ),
     ...(same.length > 0 ? [say('same', { metrics: listMetrics(same) })] : []),
+    ...(missed.length > 0 ? [say('missed', { differences: join(missed, 'disjunction') })] : []),
+    ...advise(writer, rankings),
     ...(rankings.length === 0 ? [say('nothingToCompare')] : []),
     ...(unfilled.length > 0 ? [say('unfilledWith', { names: name(...unfilled) })] : []),
     ...belowPace,
     ...untimed,
   ];
+}
+
+/** Returns what the user must know about keys, and what to change if the workload hides the setting's effect. */
+function advise({ view, say }: Writer, rankings: readonly Ranking[]): readonly string[] {
+  const { plan, workload } = view;
+  const rate = COMPARE_PRESETS.get(plan.setting)?.rate;
+  const isBatchingClear = rankings.some(({ metric, worst }) => metric === 'batches' && worst);
+  const applies = {
+    ignoresKeys:
+      workload.keyed > 0 &&
+      listValues(view, 'partitioner.class').some((name) => name?.endsWith('RoundRobinPartitioner')),
+    removeKeys: plan.setting === 'partitioner.class' && classifyKeys(view) === 'all',
+    setRate: plan.rate === 0 && Boolean(rate),
+    removeRate: plan.rate > 0 && plan.setting === 'batch.size' && !isBatchingClear,
+  };
+  return listApplicable(applies).map((key) => say(key, { setting: plan.setting, rate: rate ?? 0 }));
+}
+
+function listValues({ plan, config }: CompareView, key: string): readonly (string | undefined)[] {
+  return plan.setting === key ? plan.values : [config[key]];
+}
+
+function listApplicable(applies: { readonly [Key in CompareTextKey]?: boolean }): readonly CompareTextKey[] {
+  return Object.entries(applies).flatMap(([key, isTrue]) => (isTrue ? (key as CompareTextKey) : []));
 }
 
 function describeRanking({ view, say, name }: Writer, ranking: Ranking): readonly string[] {
@@ -165,7 +216,7 @@ function describeWorkload({ view, say, join }: Writer): string {
   const isPaceKept = rows.some((row) => row.recordsPerSecond) && listRowsBelowPace(view).length === 0;
   const pace = rate === 0 ? 'none' : isPaceKept ? 'kept' : 'limit';
   return [
-    say('workload', { records, bytes, partitions, pace, rate, rounds: COMPARE_ROUNDS }),
+    say('workload', { records, bytes, partitions, pace, rate, rounds: view.rounds, replicas: view.replicas }),
     producer === null
       ? say('config', { config })
       : say('producerConfig', {
@@ -179,18 +230,20 @@ function describeWorkload({ view, say, join }: Writer): string {
   ].join(' ');
 }
 
-function describeLimits({ view: { plan, config, workload, rows }, say }: Writer): string {
-  const listValues = (key: string) => (plan.setting === key ? plan.values : [config[key]]);
-  const isCompressed = listValues('compression.type').some((codec) => codec !== 'none');
+function describeLimits({ view, say, name }: Writer): string {
+  const { plan, workload, rows } = view;
+  const isCompressed = listValues(view, 'compression.type').some((codec) => codec !== 'none');
   const isTimed = rows.some(({ latencyMs }) => latencyMs !== null);
-  const applies = {
+  const single = rows.filter((row) => row.hasSingleBatches && row.ratio !== null).map((row) => ({ row }));
+  return listApplicable({
     alike: isCompressed && workload.kind === 'pattern',
-    newProducer: isCompressed && rows.some(({ ratio }) => ratio !== null),
-    acks: isTimed && listValues('acks').includes('0'),
+    runningProducer: isCompressed && rows.some(({ ratio }) => ratio !== null),
+    singleBatches: single.length > 0,
+    spread: rows.some(({ recordsByPartition }) => recordsByPartition !== null),
+    acks: isTimed && listValues(view, 'acks').includes('0'),
     queued: isTimed && plan.rate === 0,
     times: true,
-  } satisfies { [Key in CompareTextKey]?: boolean };
-  return Object.entries(applies)
-    .flatMap(([key, isTrue]) => (isTrue ? say(key as CompareTextKey) : []))
+  })
+    .map((key) => say(key, { names: name(...single) }))
     .join(' ');
 }

@@ -53,9 +53,10 @@ export function listFigures({
 
 /** Returns one line for each value, with plain numbers and the workload. Text that a spreadsheet would run gets an apostrophe. */
 export function formatComparisonCsv(view: CompareView, { notes }: ComparisonText): string {
-  const rows = listFigures(view).map((row) => ({
+  const rows = listFigures(view).map((row, index) => ({
     setting: view.plan.setting,
     ...row,
+    recordsByPartition: view.rows[index]?.recordsByPartition?.join(' '),
     workload: notes.join(' '),
   }));
   return `${Papa.unparse(rows, { escapeFormulae: /^[=+\-@\t\r]/ })}\r\n`;

@@ -6,7 +6,13 @@ import type { CompareRow, CompareView } from './compare-contract.ts';
  * The gap that two ranges need, as a factor. Disjoint ranges are not enough: that happens by chance once in 126 pairs, a table has
  * dozens of pairs, and one process can be a little faster than its twin in every round.
  */
-const GAPS = { bytesOnDisk: 1.03, batches: 1.1, latencyMs: 1.1, recordsPerSecond: 1.1 };
+const GAPS = {
+  bytesOnDisk: 1.03,
+  batches: 1.1,
+  latencyMs: 1.1,
+  recordsPerSecond: 1.1,
+  fullestPartition: 1.1,
+};
 /** Smaller differences in latency come from the scheduler. */
 const LATENCY_GAP_MS = 0.2;
 /** The share of the pace that counts as keeping it. A round's time includes the wait for its last acknowledgement. */
@@ -27,16 +33,20 @@ export interface Ranking {
   readonly best: RankedRow;
   /** The one of `others` with the worst median; undefined if there is no clear difference. */
   readonly worst: RankedRow | undefined;
+  /** The largest difference between two leaders that their ranges allow, in percent of the smaller value. */
+  readonly missedPercent: number;
 }
 
 /** Ranks the rows that stored all records, by each metric that two of them have. The metric that the setting is about comes first. */
-export function rankRows(view: CompareView): readonly Ranking[] {
+export function rankRows(view: Pick<CompareView, 'plan' | 'rows'>): readonly Ranking[] {
   const { plan, rows } = view;
   // At a pace that every row keeps, throughput only repeats it.
   const isPaced = plan.rate > 0 && listRowsBelowPace(view).length === 0;
   const metrics: readonly RankedMetric[] = plan.setting.startsWith('compression.')
     ? ['bytesOnDisk', 'latencyMs', 'recordsPerSecond']
-    : ['latencyMs', 'recordsPerSecond', 'batches', 'bytesOnDisk'];
+    : plan.setting.startsWith('partitioner.')
+      ? ['batches', 'fullestPartition', 'latencyMs', 'recordsPerSecond', 'bytesOnDisk']
+      : ['latencyMs', 'recordsPerSecond', 'batches', 'bytesOnDisk'];
   return metrics.flatMap((metric) => {
     const ranked = rows.flatMap((row) =>
       row.failed === 0 && row[metric] ? { row, stats: row[metric] } : [],
@@ -46,7 +56,7 @@ export function rankRows(view: CompareView): readonly Ranking[] {
 }
 
 /** Returns the rows that stored all records, but more slowly than the plan asked for. */
-export function listRowsBelowPace({ plan, rows }: CompareView): readonly CompareRow[] {
+export function listRowsBelowPace({ plan, rows }: Pick<CompareView, 'plan' | 'rows'>): readonly CompareRow[] {
   return rows.filter(
     ({ failed, recordsPerSecond }) =>
       failed === 0 && recordsPerSecond && recordsPerSecond.median < plan.rate * PACE_SHARE_MIN,
@@ -62,5 +72,14 @@ function rank(metric: RankedMetric, ranked: readonly RankedRow[]): Ranking {
   const limit = toCost(best).max * GAPS[metric] + (metric === 'latencyMs' ? LATENCY_GAP_MS : 0);
   const others = ranked.filter((each) => toCost(each).min > limit);
   const [worst] = others.toSorted((a, b) => toCost(b).median - toCost(a).median);
-  return { metric, leaders: ranked.filter((each) => !others.includes(each)), others, best, worst };
+  const leaders = ranked.filter((each) => !others.includes(each));
+  const factors = leaders.flatMap((a) => leaders.map((b) => (a === b ? 1 : a.stats.max / b.stats.min)));
+  return {
+    metric,
+    leaders,
+    others,
+    best,
+    worst,
+    missedPercent: Math.round((Math.max(...factors) - 1) * 100),
+  };
 }

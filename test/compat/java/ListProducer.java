@@ -11,10 +11,10 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Sends the same records once with each codec, as fast as possible, to the topics PREFIX-CODEC. Each line of the input is a record:
- * its key, or a hyphen for none, a space and its value, both in base64.
+ * Sends the same records PASSES times with each codec, as fast as possible, to the topics PREFIX-CODEC. Each line of the input is a
+ * record: its key, or a hyphen for none, a space and its value, both in base64.
  *
- *   java -cp 'kafka/libs/*' ListProducer.java BOOTSTRAP PREFIX CODEC,… [KEY=VALUE]…
+ *   java -cp 'kafka/libs/*' ListProducer.java BOOTSTRAP PREFIX CODEC,… PASSES [KEY=VALUE]…
  */
 public final class ListProducer {
     public static void main(String[] args) throws Exception {
@@ -27,12 +27,13 @@ public final class ListProducer {
             Properties config = new Properties();
             config.put("bootstrap.servers", args[0]);
             config.put("compression.type", codec);
-            for (int i = 3; i < args.length; i++) config.put(args[i].split("=")[0], args[i].split("=")[1]);
+            for (int i = 4; i < args.length; i++) config.put(args[i].split("=")[0], args[i].split("=")[1]);
             String topic = args[1] + "-" + codec;
             try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
                 producer.partitionsFor(topic);
                 List<Future<RecordMetadata>> results = new ArrayList<>();
-                for (byte[][] record : records) results.add(producer.send(new ProducerRecord<>(topic, record[0], record[1])));
+                for (int pass = Integer.parseInt(args[3]); pass > 0; pass--)
+                    for (byte[][] record : records) results.add(producer.send(new ProducerRecord<>(topic, record[0], record[1])));
                 producer.flush();
                 for (Future<RecordMetadata> result : results) result.get();
             }

@@ -20,7 +20,7 @@ export function toBatchId({ topic, partition, number }: ProducerBatch): Producer
 export class BatchFactory {
   readonly #clock: Clock;
   readonly #options: BatchFactoryOptions;
-  readonly #ratioEstimator = new CompressionRatioEstimator();
+  readonly ratioEstimator = new CompressionRatioEstimator();
   #count = 0;
 
   constructor(clock: Clock, options: BatchFactoryOptions) {
@@ -46,7 +46,7 @@ export class BatchFactory {
       createdMs: this.#clock.monotonicMs(),
       codec,
       level,
-      compressionRatio: this.#ratioEstimator.estimate(queue.topic),
+      compressionRatio: this.ratioEstimator.estimate(queue.topic),
       isSplit: splitFrom !== undefined,
       ...size,
     });
@@ -88,7 +88,7 @@ export class BatchFactory {
   /** Finalises the batch's bytes. Returns false while compression runs in the thread pool, then calls `onSealed`. */
   seal(batch: ProducerBatch, onSealed: () => void): boolean {
     if (batch.isSealed) return true;
-    const observe = (): void => this.#ratioEstimator.update(batch.topic, batch.compressionRatio);
+    const observe = (): void => this.ratioEstimator.update(batch.topic, batch.compressionRatio);
     const isSealed = batch.seal(() => {
       observe();
       onSealed();
@@ -99,7 +99,7 @@ export class BatchFactory {
 
   /** Resets the topic's compression ratio estimate after a batch was too large. */
   resetCompressionEstimate(batch: Pick<ProducerBatch, 'topic' | 'compressionRatio'>): void {
-    this.#ratioEstimator.reset(batch.topic, batch.compressionRatio);
+    this.ratioEstimator.reset(batch.topic, batch.compressionRatio);
   }
 }
 
@@ -129,6 +129,10 @@ export class CompressionRatioEstimator {
 
   /** Resets the estimate to at least 1 after a batch was too large. */
   reset(topic: string, ratio: number): void {
-    this.#ratios.set(topic, Math.max(1, Math.fround(ratio)));
+    this.set(topic, Math.max(1, ratio));
+  }
+
+  set(topic: string, ratio: number): void {
+    this.#ratios.set(topic, Math.fround(ratio));
   }
 }

@@ -23,6 +23,8 @@ export type LoadPlan = {
    * `ratePerSecond`. Batching then depends only on the configuration, not on machine speed.
    */
   readonly burst?: number;
+  /** The ratio of compressed to uncompressed size that the producer expects at first. Without it, or with 0, it keeps its estimate. */
+  readonly compressionEstimate?: number;
 };
 
 /** The measurements of a load. */

@@ -53,6 +53,7 @@ class LoadRun {
   constructor(context: LoadContext, topic: string, plan: LoadPlan) {
     this.#context = context;
     this.#plan = plan;
+    if (plan.compressionEstimate) context.producer.setCompressionEstimate(topic, plan.compressionEstimate);
     const { records } = context.state;
     if (records.length === 0) {
       const values = new LoadValues(context.random, plan.valueKind, plan.valueSize);
@@ -61,8 +62,6 @@ class LoadRun {
     }
     const list = records.values();
     this.#nextRecord = () => requireNonNull(list.next().value, 'a record that was not sent yet');
-    // Otherwise the batches would grow from round to round, and the result would depend on the number of rounds.
-    context.producer.resetCompressionEstimate(topic);
   }
 
   async measure(): Promise<LoadResult> {

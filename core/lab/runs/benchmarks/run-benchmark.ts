@@ -28,10 +28,6 @@ interface BenchmarkOptions {
   /** Number of runs per variant. */
   readonly rounds: number;
   readonly load: BenchmarkLoad;
-  /** Replace the generated records. Each part is one message to a process. A load must not ask for more than there are. */
-  readonly records?: readonly (readonly LoadRecord[])[];
-  /** Called after each measured run. */
-  readonly onRun?: () => void;
 }
 
 /**
@@ -40,23 +36,25 @@ interface BenchmarkOptions {
  * @throws {TaskCancelledError}
  */
 export function runBenchmark(run: Run, options: BenchmarkOptions): Promise<readonly BenchmarkVariantView[]> {
-  const { rounds, load, onRun } = options;
+  const { rounds, load } = options;
   return withVariants(run, options, async (variants) => {
     const entries = variants.map((variant) => ({ ...variant, runs: [] as RunMetrics[] }));
     for (let round = 0; round < rounds; round++) {
       for (const { measure, runs } of round % 2 === 0 ? entries : entries.toReversed()) {
         runs.push(await measure(round === 0 ? load : { ...load, warmupCount: 0 }));
-        onRun?.();
       }
     }
     return entries.map(({ plan, runs }) => toVariantView(plan, runs));
   });
 }
 
-type VariantOptions = Omit<BenchmarkOptions, 'rounds' | 'load' | 'onRun'>;
+interface VariantOptions extends Omit<BenchmarkOptions, 'rounds' | 'load'> {
+  /** Replace the generated records. Each part is one message to a process. A load must not ask for more than there are. */
+  readonly records?: readonly (readonly LoadRecord[])[];
+}
 
 /** A started variant. Its process and topic are reused across runs, so that the process stays warmed up. */
-interface Variant {
+export interface Variant {
   readonly plan: BenchmarkVariantPlan;
   readonly measure: (load: BenchmarkLoad) => Promise<RunMetrics>;
 }

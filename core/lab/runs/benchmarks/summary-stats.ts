@@ -36,6 +36,15 @@ export function computeSummaryStats(values: readonly number[]): SummaryStats {
   return { median: (low + high) / 2, min: sorted[0] ?? Number.NaN, max: sorted.at(-1) ?? Number.NaN };
 }
 
+/**
+ * Returns the median and its 95 % confidence interval, from the ranks of the values. Five values give their whole range, and
+ * more values narrow it.
+ */
+export function computeMedianInterval(values: readonly number[]): SummaryStats {
+  const outliers = Math.max(0, Math.floor((values.length - 1.96 * Math.sqrt(values.length)) / 2));
+  return computeSummaryStats(values.toSorted((a, b) => a - b).slice(outliers, values.length - outliers));
+}
+
 /** Returns summary statistics for each metric. */
 function summarizeRuns(runs: readonly RunMetrics[]): BenchmarkVariantView['summary'] {
   const entries = METRICS.map(

@@ -1,27 +1,18 @@
 /** Sends the same records with several values of one producer setting, and measures each. */
 import { requireNonNull } from '#core/base/assert.ts';
 import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
-import {
-  COMPARE_ROUNDS,
-  type ComparePlan,
-  type CompareRow,
-  type CompareView,
-  type CompareWorkload,
-} from '#core/lab-api/compare/compare-contract.ts';
+import type { ComparePlan, CompareView } from '#core/lab-api/compare/compare-contract.ts';
 import { countRecordBytes, LIST_BYTES_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { LoadRecord } from '../../clients/producers/load-plan.ts';
 import type { OutgoingRecord } from '../../clients/producers/producer-messages.ts';
-import type { BenchmarkVariantView } from '../benchmarks/benchmark-results.ts';
-import { runBenchmark } from '../benchmarks/run-benchmark.ts';
-import { computeSummaryStats } from '../benchmarks/summary-stats.ts';
+import { withVariants } from '../benchmarks/run-benchmark.ts';
 import type { LabContext } from '../lab-context.ts';
 import { type Run, Runner } from '../runner.ts';
+import { countPlannedRuns, measureRounds } from './measure-rounds.ts';
 import { type BaseSettings, planVariants } from './plan-variants.ts';
 
 const PACED_ROUND_SECONDS = 2;
 const PATTERN_RECORDS = 5_000;
-/** A round with less than this is over within a few timer ticks. */
-const TIMED_MIN = { records: 500, bytes: 512 * 1024, pacedRecords: 20, pacedSeconds: 0.1 };
 /** Records reach a process in messages of about this size, because serialising one blocks the event loop. */
 const PART_BYTES = 128 * 1024;
 
@@ -84,26 +75,19 @@ async function compare(
   const { plan, producer } = input;
   const { variants, ...stated } = await planVariants(run.lab.cluster, plan, input.settings);
   const { parts, workload } = await selectRecords(run.task, input.source, plan);
-  const count = workload.records;
-  let doneBytes = 0;
-  const report = () =>
-    onProgress?.({ phase: 'compare', doneBytes: doneBytes++, totalBytes: variants.length * COMPARE_ROUNDS });
-  report();
-  const results = await runBenchmark(run, {
-    experiment: 'compare',
-    contenders: variants,
-    partitions: plan.partitions,
-    rounds: COMPARE_ROUNDS,
-    records: parts,
-    load: { count, warmupCount: count, ratePerSecond: plan.rate },
-    onRun: report,
-  });
-  const rows = results.map((result, index) => ({
-    value: requireNonNull(plan.values[index], 'the value'),
-    configNotes: variants[index]?.configNotes ?? [],
-    ...summarize(result, plan, workload),
-  }));
-  return { plan, producer, workload, ...stated, rows };
+  // With one replica, acks=all would wait for no follower.
+  const replicas = plan.setting === 'acks' ? 3 : 1;
+  const topic = { partitions: plan.partitions, brokers: replicas, replicationFactor: replicas } as const;
+  const report = (doneBytes: number, totalBytes: number) =>
+    onProgress?.({ phase: 'compare', doneBytes, totalBytes });
+  report(0, countPlannedRuns(plan));
+  const { rounds, rows } = await withVariants(
+    run,
+    { experiment: 'compare', contenders: variants, ...topic, records: parts },
+    (started) => measureRounds(run.lab.clock, started, { plan, workload }, report),
+  );
+  const noted = rows.map((row, index) => ({ ...row, configNotes: variants[index]?.configNotes ?? [] }));
+  return { plan, producer, workload, rounds, replicas, ...stated, rows: noted };
 }
 
 /** Returns the records of one round, in parts. */
@@ -112,7 +96,7 @@ async function selectRecords(task: Task, source: RecordSource, { rate }: Compare
   const listed = isList ? source.list.length : PATTERN_RECORDS;
   const count = Math.min(listed, rate * PACED_ROUND_SECONDS || listed);
   const parts: LoadRecord[][] = [];
-  let [records, bytes, hasDestinations] = [0, 0, false];
+  let [records, keyed, bytes, hasDestinations] = [0, 0, 0, false];
   for (; records < count && bytes <= LIST_BYTES_MAX; records++) {
     const {
       topic,
@@ -125,38 +109,12 @@ async function selectRecords(task: Task, source: RecordSource, { rate }: Compare
     if (bytes >= parts.length * PART_BYTES) parts.push([]);
     parts.at(-1)?.push(record);
     bytes += countRecordBytes(record);
+    if (key !== null) keyed++;
     hasDestinations ||= topic !== undefined || typeof partition === 'number';
     await task.yieldIfDue();
   }
   const origin = isList
     ? ({ kind: 'list', fileName: source.fileName } as const)
     : ({ kind: 'pattern', fileName: null } as const);
-  return { parts, workload: { ...origin, records, bytes, listed, hasDestinations } };
-}
-
-function summarize(
-  { runs, summary }: BenchmarkVariantView,
-  { rate }: ComparePlan,
-  { records, bytes }: CompareWorkload,
-): Omit<CompareRow, 'value' | 'configNotes'> {
-  const stats = (read: (run: (typeof runs)[number]) => number) => computeSummaryStats(runs.map(read));
-  const hasRecords = runs.every((run) => run.stored > 0 && run.acknowledged > 0);
-  // If no partition has a second batch, only the end of the list closed the batches.
-  const isFilled =
-    hasRecords && stats((run) => run.batches - run.recordsByPartition.filter(Boolean).length).median > 0;
-  const isSlowed = rate > 0 && records >= Math.max(TIMED_MIN.pacedRecords, rate * TIMED_MIN.pacedSeconds);
-  const isTimed = hasRecords && (isSlowed || records >= TIMED_MIN.records || bytes >= TIMED_MIN.bytes);
-  return {
-    records: summary.stored,
-    batches: summary.batches,
-    requests: summary.requests,
-    bytesOnDisk: summary.bytesOnDisk,
-    recordsPerBatch: isFilled ? summary.recordsPerBatch : null,
-    ratio: isFilled ? summary.compressionRatio : null,
-    latencyMs: isTimed ? summary.p50Ms : null,
-    recordsPerSecond: isTimed ? summary.recordsPerSecond : null,
-    // With acks=0, a rejected record has no error.
-    failed: stats((run) => Math.max(run.failed, records - run.stored)).max,
-    errors: [...new Set(runs.flatMap((run) => run.errors))],
-  };
+  return { parts, workload: { ...origin, records, keyed, bytes, listed, hasDestinations } };
 }

@@ -3,7 +3,7 @@
   import X from '@lucide/svelte/icons/x';
   import type { Snippet } from 'svelte';
   import { IMPLEMENTED_PRODUCER_KEYS } from '#core/config/client/implemented-keys.ts';
-  import { OFFERED_SETTINGS } from '#core/lab-api/compare/compare-contract.ts';
+  import { COMPARE_PRESETS } from '#core/lab-api/compare/compare-contract.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { RESERVED_KEYS } from '#core/lab-api/reserved-keys.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -15,7 +15,7 @@
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import { useCompare } from './compare-store.svelte.ts';
 
-  const SETTINGS = [...new Set([...Object.keys(OFFERED_SETTINGS), ...IMPLEMENTED_PRODUCER_KEYS])]
+  const SETTINGS = [...new Set([...COMPARE_PRESETS.keys(), ...IMPLEMENTED_PRODUCER_KEYS])]
     .filter((key) => !RESERVED_KEYS.includes(key))
     .map((key) => ({ value: key, label: key }));
 

@@ -1,12 +1,12 @@
 import { createContext } from 'svelte';
 import {
   COMPARE_PARTITIONS_MAX,
+  COMPARE_PRESETS,
   COMPARE_RATE_MAX,
   COMPARE_VALUES_MAX,
   type ComparePlan,
   type CompareView,
   DEFAULT_VALUE,
-  OFFERED_SETTINGS,
 } from '#core/lab-api/compare/compare-contract.ts';
 import { BackgroundJob } from '../../../app/connection/background-job.svelte.ts';
 import { LiveView } from '../../../app/connection/live-view.svelte.ts';
@@ -17,10 +17,9 @@ import type { SandboxStore } from '../sandbox-store.svelte.ts';
 /** A plan with its numbers as typed. An empty `rate` means as fast as possible. */
 type CompareForm = Pick<ComparePlan, 'setting' | 'values'> & Readonly<Record<'partitions' | 'rate', string>>;
 
-const OFFERED = new Map<string, readonly string[]>(Object.entries(OFFERED_SETTINGS));
 const INITIAL_PLAN: ComparePlan = {
   setting: 'compression.type',
-  values: OFFERED_SETTINGS['compression.type'],
+  values: COMPARE_PRESETS.get('compression.type')?.values ?? [],
   partitions: 3,
   rate: 0,
 };
@@ -72,17 +71,19 @@ export class CompareStore {
     this.job.clearResult();
   }
 
-  /** Chooses a setting with its offered values. Any other starts with its default and the producer's own value. */
+  /** Chooses a setting with its preset's values and pace. Any other starts with its default and the producer's own value. */
   chooseSetting(setting: string): void {
     const own = this.producer?.settings.config[setting];
-    this.edit({ setting, values: OFFERED.get(setting) ?? [DEFAULT_VALUE, ...(own ? [own] : [])] });
+    const preset = COMPARE_PRESETS.get(setting);
+    if (preset) this.edit({ setting, values: preset.values, rate: String(preset.rate || '') });
+    else this.edit({ setting, values: [DEFAULT_VALUE, ...(own ? [own] : [])] });
   }
 
   /** Shows the tab in the present, with the given parts of a plan. */
-  open({ setting, values, rate = 0 }: Partial<ComparePlan> = {}): void {
+  open({ setting, values, rate }: Partial<ComparePlan> = {}): void {
     if (setting) {
       this.chooseSetting(setting);
-      this.edit({ values: values ?? this.form.values, rate: String(rate || '') });
+      this.edit({ values: values ?? this.form.values, rate: rate ? String(rate) : this.form.rate });
     }
     this.#sandbox.tab = 'compare';
     this.#labWindow.goTo('sandbox');

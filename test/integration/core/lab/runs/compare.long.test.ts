@@ -89,10 +89,49 @@ test("sends a list once per round with each value, and leaves the user's lab alo
   expect(fs.readdirSync(root)).toEqual(['data']);
 });
 
-test('starts every round without what the producer has learnt about compression', async () => {
+test('fills its batches as a producer that has learnt the compression ratio', async () => {
   const process = addProducer({ 'batch.size': '1024' }, ORDERS.slice(0, 400));
   const { rows } = await calls['compare.run']({ ...PLAN, values: ['gzip'], process });
-  expect(rows[0]?.batches.min).toBeGreaterThanOrEqual((rows[0]?.batches.max ?? 0) - 1);
+  // A new producer closes a batch at 1,024 bytes before compression, which leaves about 300.
+  expect((rows[0]?.bytesOnDisk.median ?? 0) / (rows[0]?.batches.median ?? 1)).toBeGreaterThan(600);
+});
+
+test('reports records that fail only in the warm-up', async () => {
+  // The first batch is too large and is split, but the batch after it is stored first. The parts are then out of order.
+  const scans = Array.from({ length: 120 }, (_, n) => ({
+    key: 'door',
+    value: `scan-${n} ${'x'.repeat(20_000)}`,
+    headers: [],
+  }));
+  const process = addProducer(
+    { 'linger.ms': '1000', 'request.timeout.ms': '5000', 'delivery.timeout.ms': '6000' },
+    scans,
+  );
+  const { rows } = await calls['compare.run']({
+    ...PLAN,
+    setting: 'batch.size',
+    values: ['2097152'],
+    process,
+  });
+  expect(rows).toMatchObject([{ failed: 104, errors: ['TimeoutException'], hasFailedOnlyInWarmUp: true }]);
+});
+
+test('counts the records that each partitioner puts in each partition', async () => {
+  const process = addProducer(
+    {},
+    ORDERS.slice(0, 90).map((record) => ({ ...record, key: null })),
+  );
+  const plan = {
+    ...PLAN,
+    setting: 'partitioner.class',
+    values: ['default', 'RoundRobinPartitioner'],
+    partitions: 3,
+  };
+  const { rows } = await calls['compare.run']({ ...plan, process });
+  expect(rows.map((row) => row.recordsByPartition?.toSorted())).toEqual([
+    [0, 0, 90],
+    [30, 30, 30],
+  ]);
 });
 
 test('keeps the counts of a short list, and reports failed records', async () => {
@@ -122,7 +161,8 @@ test("varies the acks of an idempotent producer's pattern without idempotence, a
   const process = addProducer({ acks: 'all', 'enable.idempotence': 'true', 'ssl.key.password': 'hunter2' });
   const view = await calls['compare.run']({ ...PLAN, setting: 'acks', values: ['0', 'all'], process });
   expect(view).toMatchObject({
-    workload: { kind: 'pattern', records: 5_000 },
+    workload: { kind: 'pattern', records: 5_000, keyed: 5_000 },
+    replicas: 3,
     config: { 'enable.idempotence': 'false' },
     ignoredKeys: ['ssl.key.password'],
   });
@@ -132,6 +172,7 @@ test("varies the acks of an idempotent producer's pattern without idempotence, a
 
 test.each([
   ['linger.mss', '1', 'Did you mean linger.ms?'],
+  ['partitioner.rack.aware', 'true', 'requires a newer client'],
   ['send.buffer.bytes', '1', 'does not implement'],
   ['transactional.id', 'a', 'cannot be set'],
   ['compression.gzip.level', '9', 'unless compression.type is gzip'],

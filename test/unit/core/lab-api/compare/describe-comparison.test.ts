@@ -17,7 +17,11 @@ function createRow(value: string, changes: Partial<CompareRow> = {}): CompareRow
     ratio: range(1),
     latencyMs: range(10, 14),
     recordsPerSecond: range(40_000, 50_000),
+    recordsByPartition: null,
+    fullestPartition: null,
+    hasSingleBatches: false,
     failed: 0,
+    hasFailedOnlyInWarmUp: false,
     errors: [],
     configNotes: [],
     ...changes,
@@ -32,10 +36,13 @@ function createView(setting: string, rows: readonly CompareRow[], fileName = 'or
       kind: 'list',
       fileName,
       records: 5_000,
+      keyed: 0,
       bytes: 950_000,
       listed: 5_000,
       hasDestinations: true,
     },
+    rounds: 5,
+    replicas: 1,
     config: { 'batch.size': '16384' },
     ignoredKeys: ['send.buffer.bytes'],
     rows,
@@ -75,6 +82,7 @@ describe('the conclusion', () => {
       'Throughput is lower with gzip than with none.',
       'Between gzip and zstd, there is no clear difference in bytes on disk.',
       'Between none and zstd, there is no clear difference in latency or throughput.',
+      'A difference of up to 40 % in latency or 25 % in throughput could have been missed.',
     ]);
   });
 
@@ -83,8 +91,9 @@ describe('the conclusion', () => {
     ['are barely disjoint', { latencyMs: range(15, 16), recordsPerSecond: range(52_000, 53_000) }],
     ['differ by a few bytes', { bytesOnDisk: range(1_010_000), batches: range(63) }],
   ])('finds no clear difference between ranges that %s', (_, changes) => {
-    expect(conclude('linger.ms', createRow('5'), createRow('5', changes))).toEqual([
+    expect(conclude('retries', createRow('5'), createRow('5', changes))).toEqual([
       'There is no clear difference in latency, throughput, the number of batches or bytes on disk.',
+      expect.stringContaining('could have been missed'),
     ]);
   });
 
@@ -109,6 +118,36 @@ describe('the conclusion', () => {
       expect.stringContaining('too few records to fill a batch'),
       expect.stringContaining('too few records to time'),
     ]);
+  });
+});
+
+describe('a comparison of partitioners', () => {
+  const spread = (...counts: number[]) => ({
+    recordsByPartition: counts,
+    fullestPartition: range(Math.max(...counts)),
+  });
+  const view = createView('partitioner.class', [
+    createRow('default', spread(1_000, 4_000)),
+    createRow('RoundRobinPartitioner', { ...spread(2_500, 2_500), batches: range(120) }),
+  ]);
+  const describeWith = (keyed: number, rate: number) =>
+    describeComparison(
+      { ...view, plan: { ...view.plan, rate }, workload: { ...view.workload, keyed } },
+      'en',
+    );
+
+  test('shows the spread, and names the sticky partitioner', () => {
+    const { headline, findings, rows } = describeWith(0, 1_000);
+    expect(headline).toMatch(/^default \(sticky\) writes the fewest batches/);
+    expect(findings[0]).toMatch(/^RoundRobinPartitioner spreads the records most evenly: 2,500 in/);
+    expect(findings.join()).not.toMatch(/keys|set a rate/);
+    expect(rows[0]?.cells.at(-1)).toEqual({ value: 4_000, text: '1,000–4,000', range: '1000 / 4000' });
+  });
+
+  test('explains keys and full speed, which hide the effect', () => {
+    const { findings, rows } = describeWith(5_000, 0);
+    expect(rows[0]?.label).toBe('default (key hash)');
+    expect(findings.join()).toMatch(/ignores keys.+remove the keys.+set a rate such as 1,000/);
   });
 });
 

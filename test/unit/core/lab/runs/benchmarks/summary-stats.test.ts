@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { computeSummaryStats } from '#core/lab/runs/benchmarks/summary-stats.ts';
+import { computeMedianInterval, computeSummaryStats } from '#core/lab/runs/benchmarks/summary-stats.ts';
 
 describe('summary statistics', () => {
   test('returns the median, minimum and maximum', () => {
@@ -17,4 +17,14 @@ describe('summary statistics', () => {
   test('returns NaN for an empty input', () => {
     expect(computeSummaryStats([])).toEqual({ median: Number.NaN, min: Number.NaN, max: Number.NaN });
   });
+});
+
+// The ranks are those of the sign test's table.
+test.each([
+  [5, 1, 5],
+  [10, 2, 9],
+  [20, 6, 15],
+])('the confidence interval of the median of %i values is from rank %i to rank %i', (count, min, max) => {
+  const values = Array.from({ length: count }, (_, index) => count - index);
+  expect(computeMedianInterval(values)).toEqual({ median: (count + 1) / 2, min, max });
 });
