@@ -90,7 +90,7 @@
           <td class={['mono', { faint: !stats }]}>
             {text}
             {#if range}
-              <small>{range}</small>
+              <small class={{ list: range.includes(' ') }}>{range}</small>
             {/if}
           </td>
         {/each}
@@ -152,6 +152,13 @@
     display: block;
     font-size: var(--fs-micro);
     line-height: 1.1;
+  }
+  .headed .bar {
+    min-width: 72px;
+  }
+  /* A list of numbers may wrap, but a range must not break at its dash. */
+  .list {
+    white-space: normal;
   }
   thead th {
     color: var(--text-2);
