@@ -42,6 +42,7 @@ const MESSAGE_KEYS: {
   ESPECIAL: 'disk.specialFile',
   ETOOLARGE: 'disk.tooLarge',
   ENOTUTF8: 'disk.notUtf8',
+  EUTF16: 'disk.utf16',
 };
 
 /** Creates an error that callers handle like one from the operating system. */

@@ -20,6 +20,7 @@ export const diskMessage = defineMessages({
     'it is a symbolic link, which could lead to private files; if you trust its target, open the link by its own path or replace it with a copy',
   'disk.specialFile': 'it is a pipe, socket or device, not a regular file; move it elsewhere',
   'disk.tooLarge': 'it is far larger than Kafka would make it; move it elsewhere',
+  'disk.utf16': 'it is UTF-16 or not text, so Java would find no setting in it; save it as UTF-8',
   'disk.notUtf8':
     'it is not UTF-8 text; in Notepad, choose File > Save as and the encoding UTF-8 (in Excel, the file type CSV UTF-8)',
   // This message is complete without a prefix.
@@ -44,6 +45,7 @@ export const diskMessagesKo: Translation<typeof diskMessage> = {
     '개인 파일을 가리킬 수 있는 심볼릭 링크입니다. 링크 대상을 신뢰한다면 그 경로를 직접 열거나 링크를 복사본으로 바꾸세요.',
   'disk.specialFile': '일반 파일이 아닌 파이프, 소켓 또는 장치입니다. 다른 곳으로 옮기세요.',
   'disk.tooLarge': 'Kafka가 만드는 파일보다 훨씬 큽니다. 다른 곳으로 옮기세요.',
+  'disk.utf16': 'UTF-16이거나 텍스트가 아니어서 Java가 설정을 읽지 못합니다. UTF-8로 저장하세요.',
   'disk.notUtf8':
     'UTF-8 텍스트가 아닙니다. 메모장에서 파일 > 다른 이름으로 저장을 열고 인코딩을 UTF-8로 선택하세요(Excel에서는 파일 형식을 CSV UTF-8로 선택).',
   'disk.newerRevision':

@@ -28,10 +28,11 @@ export function decodeUserText(bytes: Uint8Array, path: string): string {
 
 /**
  * Decodes a file as ISO 8859-1, like `java.util.Properties.load(InputStream)`, to predict what a Java program reads.
- * @throws {Error} With `code` ENOTUTF8 for UTF-16, in which Java finds no setting.
+ * @throws {Error} With `code` EUTF16 for UTF-16, in which Java finds no setting.
  */
 export function decodeJavaProperties(bytes: Buffer, path: string): string {
-  return requireText(bytes.toString('latin1'), path);
+  if (bytes.includes(0)) throw createDiskError('EUTF16', path);
+  return bytes.toString('latin1');
 }
 
 /** Rejects NUL, which no text has. UTF-16 that PowerShell's `>>` appends to a file is otherwise valid UTF-8. */

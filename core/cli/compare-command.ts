@@ -12,7 +12,8 @@ import { describeComparison } from '#core/lab-api/compare/describe-comparison.ts
 import { formatComparisonMarkdown, listFigures, toGrid } from '#core/lab-api/compare/format-comparison.ts';
 import { rankRows } from '#core/lab-api/compare/rank-rows.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { LIST_BYTES_MAX, type ListForm, type ListReading } from '#core/lab-api/records/record-list.ts';
+import type { ReadResult } from '#core/lab-api/records/read-records.ts';
+import { LIST_BYTES_MAX, type ListReading } from '#core/lab-api/records/record-list.ts';
 import {
   CommandError,
   EXIT_FAILED,
@@ -24,13 +25,15 @@ import {
   UsageError,
   writeStdout,
 } from './command.ts';
+import { describeReading, FORM_TEXTS } from './describe-reading.ts';
 import { ProgressLine } from './progress-line.ts';
 import { withTemporaryLab } from './temporary-lab.ts';
 import { readRecordsFile } from './user-file.ts';
 
 /** Options of `fencepost compare`. */
-export interface CompareArguments extends Partial<ListReading> {
+export interface CompareArguments extends Partial<Omit<ListReading, 'hasHeader'>> {
   readonly records: string;
+  readonly header?: boolean;
   readonly vary: readonly string[];
   readonly set: readonly string[];
   readonly partitions: string;
@@ -39,26 +42,21 @@ export interface CompareArguments extends Partial<ListReading> {
   readonly markdown: boolean;
 }
 
-const FORM_TEXTS: { readonly [Form in ListForm]: string } = {
-  jsonRecords: 'each JSON object is a record with its own key, value and headers',
-  jsonValues: 'each JSON element is a value',
-  tableRecords: 'each row is a record with its own key, value and headers',
-  tableRows: 'each row is a value, as a JSON object',
-  lines: 'each line is a value',
-};
-
 /** Runs the comparison and prints it. Returns the exit status, which is 1 if a record failed. */
 export async function runCompare(args: CompareArguments): Promise<number> {
   const plan = parsePlan(args);
   const config = Object.fromEntries(args.set.map((pair) => parsePair('--set', pair)));
   if (Object.hasOwn(config, plan.setting))
     throw new UsageError(`${plan.setting} is in both --vary and --set`);
-  const { records, reading } = readRecordsFile(args.records, LIST_BYTES_MAX, args);
+  const options = { ...args, hasHeader: args.header };
+  const read = readRecordsFile(args.records, LIST_BYTES_MAX, options);
+  const { records, reading } = read;
   for (const [option, name] of [
     ['--key-field', 'keyField'],
     ['--key-separator', 'keySeparator'],
+    [args.header ? '--header' : '--no-header', 'hasHeader'],
   ] as const)
-    if (args[name] !== reading[name])
+    if (options[name] !== reading[name])
       throw new UsageError(
         `${option} does not apply, because ${FORM_TEXTS[reading.form]}; --form chooses another reading`,
       );
@@ -82,9 +80,9 @@ export async function runCompare(args: CompareArguments): Promise<number> {
       })
       .finally(() => progress.clear()),
   );
-  if (args.json) printJson(view, reading);
+  if (args.json) printJson(view, read);
   else if (args.markdown) writeStdout(formatComparisonMarkdown(describeComparison(view, 'en')));
-  else printTable(view, reading);
+  else printTable(view, read);
   return view.rows.some(({ failed }) => failed > 0) ? EXIT_FAILED : EXIT_OK;
 }
 
@@ -104,7 +102,7 @@ function parsePlan({ vary: [vary = '', ...others], partitions, rate }: CompareAr
   };
 }
 
-function printJson(view: CompareView, reading: ListReading): void {
+function printJson(view: CompareView, { reading, ignoredFields = [] }: ReadResult): void {
   const { plan, workload, config } = view;
   const { headline, findings, notes } = describeComparison(view, 'en');
   const rankings = rankRows(view);
@@ -133,24 +131,20 @@ function printJson(view: CompareView, reading: ListReading): void {
     },
     config,
     reading,
+    ignoredFields,
   };
   printLine(JSON.stringify(report));
 }
 
-function printTable(view: CompareView, { form, keyField, keySeparator }: ListReading): void {
+function printTable(view: CompareView, read: ReadResult): void {
   const text = describeComparison(view, 'en');
   const grid = toGrid(text).map((cells) => cells.map(escapeUnprintable));
   const pad = (cell: string, column: number): string => {
     const width = Math.max(...grid.map((cells) => cells[column]?.length ?? 0));
     return column === 0 ? cell.padEnd(width) : cell.padStart(width);
   };
-  const key = keyField
-    ? `with "${keyField}" as its key`
-    : keySeparator
-      ? `with its key before "${keySeparator}"`
-      : 'without a key';
   const lines = [
-    `Read as ${form}: ${FORM_TEXTS[form]}${form.endsWith('Records') ? '' : `, ${key}`}.`,
+    ...describeReading(read),
     '',
     text.headline,
     ...text.findings,

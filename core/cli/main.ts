@@ -168,6 +168,11 @@ function addCompare(fencepost: Command): void {
     .option('--rate <count>', 'records per second, for at most two seconds (default: as fast as possible)')
     .option('--key-field <name>', 'the JSON field, such as order.id, or the column that is the key')
     .option('--key-separator <text>', 'in lines of text, what separates the key from the value')
+    .option(
+      '--header',
+      'the first row of the table names the columns (default, unless it looks like a record)',
+    )
+    .option('--no-header', 'the first row of the table is a record')
     .addOption(new Option('--form <form>', 'how to read the file (default: detected)').choices(LIST_FORMS))
     .option('--json', 'print one JSON object instead of text', false)
     .addOption(new Option('--markdown', 'print Markdown instead of text').default(false).conflicts('json'))

@@ -2,8 +2,13 @@
 import { readFileSync, statSync } from 'node:fs';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { MessageError } from '#core/base/message.ts';
-import { decodeUserText } from '#core/base/user-text.ts';
-import { type ReadOptions, type ReadResult, readRecords } from '#core/lab-api/records/read-records.ts';
+import {
+  decodeRecordsFile,
+  type ReadOptions,
+  type ReadResult,
+  readRecords,
+} from '#core/lab-api/records/read-records.ts';
+import { UnclearHeaderError } from '#core/lab-api/records/split-table.ts';
 import { UsageError } from './command.ts';
 
 /** Runs a file operation for an option, such as `--out results`. @throws {UsageError} If it fails. */
@@ -12,6 +17,8 @@ export function accessFile<T>(option: string, operation: () => T): T {
     return operation();
   } catch (error) {
     if (isDiskError(error)) throw new UsageError(`${option}: ${describeDiskError(error).text}`);
+    if (error instanceof UnclearHeaderError)
+      throw new UsageError(`${option}: ${error.message} Add --header or --no-header.`);
     throw error instanceof MessageError ? new UsageError(`${option}: ${error.message}`) : error;
   }
 }
@@ -24,6 +31,6 @@ export function readRecordsFile(path: string, bytesMax: number, options: ReadOpt
     const limit = bytesMax < 2 ** 20 ? `${bytesMax / 2 ** 10} KiB` : `${bytesMax / 2 ** 20} MiB`;
     if (!stat.isFile() || stat.size > bytesMax)
       throw new UsageError(`${option}: expected a file of at most ${limit}`);
-    return readRecords(decodeUserText(readFileSync(path), path), { ...options, fileName: path });
+    return readRecords(decodeRecordsFile(readFileSync(path), path), { ...options, fileName: path });
   });
 }

@@ -74,6 +74,7 @@ export const PROCESS_SETTINGS = {
         form: oneOf('jsonRecords', 'jsonValues', 'tableRecords', 'tableRows', 'lines'),
         keyField: optional(freeText),
         keySeparator: optional(freeText),
+        hasHeader: optional(flag),
       }),
     }),
   ),

@@ -141,6 +141,28 @@ test('a corrected file continues with its key, asks before it sends a record aga
   await expect(b.nextRecord).toHaveText('next ORD-1002');
 });
 
+test('asks whether a table has a header, and names the fields of a dump that it ignores', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const { a, editor, count } = await openListEditor(page, lab.url);
+  const open = (name: string, text: string) =>
+    editor
+      .locator('input[type="file"]')
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await open('accounts.tsv', 'acct-1\t{"owner":"mina"}\nacct-2\t{"owner":"joon"}\n');
+  await expect(editor.getByRole('alert')).toContainText('This row can be a record');
+  await editor.getByRole('button', { name: 'It is a record' }).click();
+  await expect(count).toHaveText('2 records');
+  await expect(a.nextRecord).toHaveText('next acct-1');
+  await expectNoViolations(page, 'a table without a header');
+  await editor.getByLabel('Header row').check();
+  await expect(count).toHaveText('1 record');
+
+  await open('dump.json', '{"topic":"prod","partition":7,"offset":0,"key":"ORD-1","payload":"paid"}');
+  await expect(a.nextRecord).toHaveText('next ORD-1');
+  await expect(editor).toContainText('Ignored fields: topic, partition, offset');
+});
+
 test('a paste replaces the selected part of a list that has Windows line ends', { tag: '@long' }, async ({
   page,
   lab,

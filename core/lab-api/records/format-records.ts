@@ -13,7 +13,8 @@ export function formatRecords(
   records: readonly ListRecord[],
   original: ListReading,
 ): Omit<ReadResult, 'records'> & { readonly text: string } {
-  const reading: ListReading = original.form === 'tableRows' ? { ...original, form: 'jsonValues' } : original;
+  const reading: ListReading =
+    original.form === 'tableRows' ? { form: 'jsonValues', keyField: original.keyField } : original;
   const separator = reading.keySeparator?.replaceAll('\\t', '\t');
   const text = records.map(({ key, value }) => (separator ? `${key}${separator}${value}` : value)).join('\n');
   const exact = records.map(formatRecord).join('\n');

@@ -1,6 +1,7 @@
 /** The one reader that turns a user's text into records, for the editor, `compare` and `verify`. */
 import { MessageError } from '#core/base/message.ts';
-import { isExported, isRecord, toFields, toRecords } from './record-fields.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
+import { findMisfit, isExported, listIgnored, toFields, toRecords } from './record-fields.ts';
 import {
   countDataBytes,
   countRecordBytes,
@@ -11,7 +12,7 @@ import {
   type ListRecord,
 } from './record-list.ts';
 import { recordMessage } from './record-messages.ts';
-import { createLineCounter, createLineError, requireCount, type SourceItem } from './source-item.ts';
+import { createLineCounter, createLineError, requireCount } from './source-item.ts';
 import { formatObject, listFields, splitJson, toText } from './split-json.ts';
 import { splitTable } from './split-table.ts';
 
@@ -25,10 +26,14 @@ export interface ReadResult {
   readonly reading: ListReading;
   /** The first record's fields or columns, any of which can be the `keyField`. */
   readonly keyFields: readonly string[];
+  /** The fields of a dump that are not read. */
+  readonly ignoredFields?: readonly string[];
 }
 
 /** Matches the start of an object or of an array of records, but not that of a log line such as `[INFO]` or `[2027-01-05]`. */
 const JSON_START = /^\s*(\{\s*["}]|\[\s*([{["]|$)|\[[-+.,\deE\s]*\]\s*$)/;
+/** The first bytes of ZIP, which most workbooks are, of the older Excel format, and of gzip. */
+const BINARY_STARTS = ['PK\x03\x04', '\xd0\xcf\x11\xe0', '\x1f\x8b'];
 /** A key can be in an envelope, as in `payload.after.id`. */
 const KEY_DEPTH_MAX = 3;
 const KEY_FIELDS_MAX = 200;
@@ -42,8 +47,20 @@ export function readRecords(text: string, options: ReadOptions = {}): ReadResult
   const result = chooseReader(text, options)(text, options);
   if (result.records.length === 0) throw new MessageError(recordMessage('records.none'));
   requireCount(result.records.length, LIST_RECORDS_MAX);
-  requireListSize(result.records.reduce((sum, record) => sum + countRecordBytes(record), 0));
+  requireReadSize(
+    result.records.reduce((sum, record) => sum + countRecordBytes(record), 0),
+    result.reading,
+  );
   return result;
+}
+
+/** Returns the text of a file. @throws {MessageError} If it is a workbook or an archive. Also throws the error of `decodeUserText`. */
+export function decodeRecordsFile(bytes: Uint8Array, fileName: string): string {
+  const start = String.fromCharCode(...bytes.subarray(0, 4));
+  if (!BINARY_STARTS.some((magic) => start.startsWith(magic))) return decodeUserText(bytes, fileName);
+  throw new MessageError(
+    recordMessage(/\.(xls[xm]?|ods|numbers|cell)$/i.test(fileName) ? 'records.workbook' : 'records.archive'),
+  );
 }
 
 /**
@@ -55,22 +72,38 @@ export function requireListSize(bytes: number): void {
     throw new MessageError(recordMessage('records.tooLarge', { max: LIST_MIB_MAX }));
 }
 
-function chooseReader(text: string, { form, keySeparator, fileName = '' }: ReadOptions): typeof readLines {
+/** Every value of a table repeats the names of the columns, so a small table can give a huge list. */
+function requireReadSize(bytes: number, { form }: ListReading): void {
+  if (bytes > LIST_BYTES_MAX && form === 'tableRows')
+    throw new MessageError(recordMessage('records.rowsTooLarge', { max: LIST_MIB_MAX }));
+  requireListSize(bytes);
+}
+
+function chooseReader(
+  text: string,
+  { form, keySeparator, hasHeader, fileName = '' }: ReadOptions,
+): typeof readLines {
   if (form !== undefined)
     return form === 'lines' ? readLines : form.startsWith('json') ? readJson : readTable;
   if (keySeparator) return readLines;
-  if (/\.[ct]sv$/i.test(fileName)) return readTable;
+  if (hasHeader !== undefined || /\.[ct]sv$/i.test(fileName)) return readTable;
   return /\.(jsonl?|ndjson)$/i.test(fileName) || JSON_START.test(text) ? readJson : readLines;
 }
 
 function readJson(text: string, { form, keyField }: ReadOptions): ReadResult {
   const items = splitJson(text.replaceAll(/\r\n?/g, '\n'));
-  const hasRecord = ({ content }: SourceItem<string>) => isRecord(listFields(content).map(([name]) => name));
-  if (form === undefined ? items.every(hasRecord) : form === 'jsonRecords') {
-    const records = items.flatMap(({ line, content }) =>
-      toRecords({ line, content: new Map(listFields(content)) }),
-    );
-    return { records, reading: { form: 'jsonRecords' }, keyFields: [] };
+  const objects = items.map(({ line, content }) => ({ line, content: new Map(listFields(content)) }));
+  const [first = [], ...later] = objects.map(({ content }) => [...content.keys()]);
+  // A first line with a mistyped field is refused too, if the others show what was meant.
+  const isKeyed = (names: readonly string[]) => names.includes('key') && !findMisfit(names);
+  if (form === undefined ? !findMisfit(first) || later.some(isKeyed) : form === 'jsonRecords') {
+    const ignoredFields = [...new Set([first, ...later].flatMap(listIgnored))];
+    return {
+      records: objects.flatMap(toRecords),
+      reading: { form: 'jsonRecords' },
+      keyFields: [],
+      ignoredFields,
+    };
   }
   const records = items.map(({ line, content }) => {
     const key = keyField === undefined ? 'null' : findField(content, keyField);
@@ -100,24 +133,33 @@ function findField(json: string, path: string): string | undefined {
   return undefined;
 }
 
-function readTable(text: string, { form, keyField }: ReadOptions): ReadResult {
-  const { columns, rows } = splitTable(text);
-  const names = isExported(columns) ? columns : columns.map((name) => name.toLowerCase());
-  if (form === undefined ? isRecord(names) : form === 'tableRecords') {
+function readTable(text: string, { form, keyField, hasHeader }: ReadOptions): ReadResult {
+  const { columns, rows } = splitTable(text, hasHeader);
+  const named = isExported(columns) ? columns : columns.map((name) => name.toLowerCase());
+  // Two columns without names are what the console consumer prints.
+  const names = hasHeader === false && columns.length <= 2 ? ['key', 'value'].slice(-columns.length) : named;
+  if (
+    form === undefined ? !findMisfit(names) && !(keyField && hasHeader === false) : form === 'tableRecords'
+  ) {
     const records = rows.flatMap(({ line, content }) =>
       toRecords({ line, content: toFields(names, content) }),
     );
-    return { records, reading: { form: 'tableRecords' }, keyFields: [] };
+    return {
+      records,
+      reading: { form: 'tableRecords', hasHeader },
+      keyFields: [],
+      ignoredFields: listIgnored(names),
+    };
   }
-  // Every value repeats the names of the columns, so a small table can give a huge list.
-  requireListSize(rows.length * columns.join('":"","').length);
+  const reading: ListReading = { form: 'tableRows', keyField, hasHeader };
+  requireReadSize(rows.length * columns.join('":"","').length, reading);
   const keyIndex = keyField === undefined ? -1 : columns.indexOf(keyField);
   const records = rows.map(({ line, content }) => {
     if (keyField !== undefined && keyIndex < 0) throw createKeyError(line, keyField);
     const value = formatObject(columns.map((name, index) => [name, JSON.stringify(content[index])]));
     return { key: content[keyIndex] || null, value, headers: [] };
   });
-  return { records, reading: { form: 'tableRows', keyField }, keyFields: columns.slice(0, KEY_FIELDS_MAX) };
+  return { records, reading, keyFields: columns.slice(0, KEY_FIELDS_MAX) };
 }
 
 function readLines(source: string, { keySeparator }: ReadOptions): ReadResult {

@@ -1,9 +1,10 @@
-/** Reads a record from the fields of a JSON object or the cells of a row: in the user's form, or as a partition's export has them. */
+/** Reads a record from the fields of a JSON object or the cells of a row: in the user's form, or as an export or a Kafka tool has them. */
 import * as v from 'valibot';
+import type { Message } from '#core/base/message.ts';
 import { type ListRecord, listRecord, type RecordData } from './record-list.ts';
 import { recordMessage } from './record-messages.ts';
 import { createLineError, type SourceItem } from './source-item.ts';
-import { listElements, listFields, toText } from './split-json.ts';
+import { listElements, listFields, minify, toText } from './split-json.ts';
 
 /** The JSON texts of an object's fields, by name. */
 export type Fields = ReadonlyMap<string, string>;
@@ -12,24 +13,65 @@ const FIELD_NAMES = ['key', 'value', 'headers', 'topic', 'partition'] as const;
 const RECORD_EXAMPLE = '{"key":"k-1","value":"text"}';
 const HEADERS_EXAMPLE = '{"trace-id":"4bf9"}';
 
+/** The other names of a record's fields in dumps: kcat's, Kafka UI's earlier one, and Redpanda Console's. All are compared in lower case. */
+const DUMP_NAMES = new Map([
+  ['payload', 'value'],
+  ['content', 'value'],
+  ['partitionid', 'partition'],
+]);
+/** The fields with which a dump describes where and how a record was stored. */
+const DUMP_METADATA = new Set([
+  ...['topic', 'partition', 'offset', 'timestamp', 'timestamptype'],
+  // kcat -J
+  ...['tstype', 'ts', 'broker', 'key_schema_id', 'value_schema_id'],
+  // AKHQ
+  ...['keyschemaid', 'valueschemaid'],
+  // Redpanda Console
+  ...['compression', 'istransactional', 'keysize', 'valuesize'],
+]);
+/** The encodings of which Redpanda Console saves the text as it was sent. */
+const TEXT_ENCODINGS = ['text', 'json', 'xml'];
+
+const isOwn = (name: string): boolean => FIELD_NAMES.some((each) => each === name);
+const toDumpName = (name: string): string => DUMP_NAMES.get(name.toLowerCase()) ?? name.toLowerCase();
+
 /** Returns whether the names are those of a partition's export. */
 export function isExported(names: readonly string[]): boolean {
   return ['value', 'verdict', 'keyEncoding', 'valueEncoding'].every((name) => names.includes(name));
 }
 
-/** Returns whether fields with these names describe a record. With any other field, they are a value themselves. */
-export function isRecord(names: readonly string[]): boolean {
-  const isOurs = (name: string) => FIELD_NAMES.some((each) => each === name);
-  return isExported(names) || (names.includes('value') && names.every(isOurs));
+function isDump(names: readonly string[]): boolean {
+  return !isExported(names) && ['offset', 'partition'].every((name) => names.map(toDumpName).includes(name));
+}
+
+/** Returns why fields with these names describe no record, if so. They are then a value themselves, like an order that has a `value`. */
+export function findMisfit(names: readonly string[]): Message | undefined {
+  if (isExported(names)) return undefined;
+  const isKnown = isDump(names)
+    ? (name: string) => isOwn(toDumpName(name)) || DUMP_METADATA.has(toDumpName(name))
+    : isOwn;
+  const name = names.find((each) => !isKnown(each));
+  if (name !== undefined) return recordMessage('records.unknownField', { name });
+  // A dump can omit a null key or value.
+  const required = isDump(names) ? ['key', 'value', 'headers'] : ['value'];
+  const isComplete = names.some((each) => required.includes(toDumpName(each)));
+  return isComplete ? undefined : recordMessage('records.noValue', { example: RECORD_EXAMPLE });
+}
+
+/** Returns the names that are not read. A dump's topic and partition are among them, because they are those of another cluster. */
+export function listIgnored(names: readonly string[]): string[] {
+  return isDump(names) ? names.filter((name) => DUMP_METADATA.has(toDumpName(name))) : [];
 }
 
 /**
  * Returns the record that the fields describe, or none for an exported marker.
  * @throws {MessageError} If they describe no valid record.
  */
-export function toRecords({ line, content: fields }: SourceItem<Fields>): ListRecord[] {
-  if (!isRecord([...fields.keys()]))
-    throw createLineError(line, recordMessage('records.notRecord', { example: RECORD_EXAMPLE }));
+export function toRecords({ line, content }: SourceItem<Fields>): ListRecord[] {
+  const names = [...content.keys()];
+  const misfit = findMisfit(names);
+  if (misfit) throw createLineError(line, misfit);
+  const fields = isDump(names) ? toOwnFields({ line, content }) : content;
   const get = (name: string) => fields.get(name) ?? 'null';
   if (/^"(marker|control)-/.test(get('verdict'))) return [];
   const [topic, partition] = [toText(get('topic')), toText(get('partition'))];
@@ -43,6 +85,37 @@ export function toRecords({ line, content: fields }: SourceItem<Fields>): ListRe
   if (parsed.success) return [parsed.output];
   const name = FIELD_NAMES.find((each) => each === parsed.issues[0].path?.[0].key) ?? 'value';
   throw createLineError(line, recordMessage(`records.invalid.${name}`, { example: HEADERS_EXAMPLE }));
+}
+
+/** Returns a dump's key, value and headers as the user's form has them. */
+function toOwnFields({ line, content }: SourceItem<Fields>): Fields {
+  const unwrap = (json = 'null'): string => {
+    const wrapper = new Map(listFields(json));
+    if (!wrapper.has('isPayloadNull')) return json;
+    const [raw, encoding] = [wrapper.get('rawPayload'), toText(wrapper.get('encoding') ?? 'null') ?? ''];
+    if (wrapper.get('isPayloadNull') === 'true' || encoding === 'null') return 'null';
+    if (raw !== undefined) return `{"base64":${raw}}`;
+    if (!TEXT_ENCODINGS.includes(encoding))
+      throw createLineError(line, recordMessage('records.decoded', { encoding }));
+    const payload = wrapper.get('payload') ?? '""';
+    // The file indents a JSON payload along with its own fields.
+    return encoding === 'json' ? JSON.stringify(minify(payload)) : payload;
+  };
+  const fields = new Map([...content].map(([name, json]) => [toDumpName(name), json]));
+  let headers = fields.get('headers') ?? 'null';
+  if (headers.startsWith('[')) {
+    const items = listElements(headers);
+    // kcat alternates names and values.
+    const pairs = items.flatMap((item, index) => {
+      const header = new Map(listFields(item));
+      if (header.size > 0) return `[${header.get('key') ?? 'null'},${unwrap(header.get('value'))}]`;
+      return index % 2 === 0 ? `[${item},${items[index + 1] ?? 'null'}]` : [];
+    });
+    headers = `[${pairs.join()}]`;
+  }
+  return new Map(
+    Object.entries({ key: unwrap(fields.get('key')), value: unwrap(fields.get('value')), headers }),
+  );
 }
 
 /** @param encoding The JSON text of an export's encoding. */
@@ -73,9 +146,10 @@ export const FORMULA_GUARD = /^'(?='*[-=+@\t\r＝＋－＠])/;
 /** Returns the cells of a row as JSON fields. An empty cell is absent, except for the value, which is then empty. */
 export function toFields(columns: readonly string[], cells: readonly string[]): Fields {
   const isExport = isExported(columns);
+  const isGuarded = isExport || isDump(columns);
   const fields = new Map<string, string>();
   for (const [index, name] of columns.entries()) {
-    const cell = isExport ? (cells[index] ?? '').replace(FORMULA_GUARD, '') : (cells[index] ?? '');
+    const cell = isGuarded ? (cells[index] ?? '').replace(FORMULA_GUARD, '') : (cells[index] ?? '');
     if (cell === '' && name !== 'value' && !isExport) continue;
     fields.set(name, name === 'headers' && isJson(cell) ? cell.trim() : JSON.stringify(cell));
   }

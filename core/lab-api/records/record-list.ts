@@ -38,6 +38,7 @@ export function isOmitted({ isSkipped, key, value }: ListRecord): boolean {
 /**
  * The ways to read a text as records:
  * - `jsonRecords` and `tableRecords`: each JSON object or row has a `value`, and may have a `key`, `headers`, a `topic` and a `partition`.
+ *   It can also be a record of a Kafka tool's dump.
  * - `jsonValues`: each line, or each element of an array, is a value.
  * - `tableRows`: each row becomes a JSON object of strings.
  * - `lines`: each line is a value.
@@ -52,6 +53,8 @@ export const listReading = v.object({
   keyField: v.optional(v.pipe(v.string(), v.maxLength(1000))),
   /** For `lines`, the text between a key and its value. `\t` stands for a tab. */
   keySeparator: v.optional(v.pipe(v.string(), v.maxLength(100))),
+  /** For a table, whether its first row names the columns. It does by default, unless that row looks like a record. */
+  hasHeader: v.optional(v.boolean()),
 });
 export type ListReading = v.InferOutput<typeof listReading>;
 

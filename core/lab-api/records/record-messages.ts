@@ -18,8 +18,17 @@ export const recordMessage = defineMessages({
   'records.textAfterJson':
     'More text follows the JSON value. Put each value on its own line, or give a key separator.',
   'records.openArray': 'The JSON array is not closed. The text may be incomplete.',
-  'records.notRecord':
-    'Expected a record with a value, and optionally a key, headers, a topic and a partition, such as {example}.',
+  'records.unknownField':
+    'A record has no field "{name}". It has a value, and optionally a key, headers, a topic and a partition. To send each element whole, read the file as values.',
+  'records.noValue': 'The field "value" is missing. Expected a record such as {example}.',
+  'records.decoded':
+    'This record was saved as it is displayed, not as it was sent ({encoding}). Save it again with its raw data.',
+  'records.unclearHeader':
+    'This row can be a record rather than the names of the columns, because it has the cell {cell}. Choose whether the table has a header.',
+  'records.workbook': 'This is a spreadsheet workbook. Save its sheet as CSV UTF-8.',
+  'records.archive': 'This file is compressed. Extract it first.',
+  'records.rowsTooLarge':
+    'Each row becomes a JSON object that repeats the names of the columns, and together they exceed {max} MiB. Use fewer rows or columns.',
   'records.invalid.key': 'The key is not valid base64.',
   'records.invalid.value': 'The value is not valid base64.',
   'records.invalid.headers': 'Expected headers such as {example}.',
@@ -57,8 +66,17 @@ export const recordMessagesKo: Translation<typeof recordMessage> = {
   'records.textAfterJson':
     'JSON 값 뒤에 다른 내용이 있습니다. 한 줄에 값을 하나씩 쓰거나 키 구분자를 지정하세요.',
   'records.openArray': 'JSON 배열이 닫히지 않았습니다. 내용이 잘렸을 수 있습니다.',
-  'records.notRecord':
-    'value가 있는 레코드가 필요합니다. 그 밖에는 key, headers, topic, partition만 쓸 수 있습니다. 예: {example}',
+  'records.unknownField':
+    '레코드에는 "{name}" 필드가 없습니다. value 필드가 필요하고 key, headers, topic, partition 필드는 선택입니다. 각 요소를 통째로 보내려면 파일을 값으로 읽으세요.',
+  'records.noValue': '"value" 필드가 없습니다. {example} 같은 레코드가 필요합니다.',
+  'records.decoded':
+    '이 레코드는 전송된 바이트가 아니라 화면에 표시된 형태({encoding})로 저장되었습니다. 원본 데이터를 포함해 다시 저장하세요.',
+  'records.unclearHeader':
+    '{cell} 셀이 있어 이 행은 열 이름이 아니라 레코드일 수 있습니다. 표에 머리글 행이 있는지 선택하세요.',
+  'records.workbook': '스프레드시트 통합 문서입니다. 시트를 CSV UTF-8 형식으로 저장하세요.',
+  'records.archive': '압축 파일입니다. 먼저 압축을 푸세요.',
+  'records.rowsTooLarge':
+    '행마다 열 이름이 반복되는 JSON 객체가 되어 전체 크기가 {max} MiB를 넘습니다. 행이나 열을 줄이세요.',
   'records.invalid.key': '키가 올바른 base64가 아닙니다.',
   'records.invalid.value': '값이 올바른 base64가 아닙니다.',
   'records.invalid.headers': '헤더의 형식이 올바르지 않습니다. 예: {example}',

@@ -71,6 +71,11 @@ export function listFields(json: string): [name: string, json: string][] {
   );
 }
 
+/** Returns valid JSON without the white space between its tokens. */
+export function minify(json: string): string {
+  return json.replaceAll(/("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g, '$1');
+}
+
 /** Returns the content of a JSON string, null for `null`, and the text of any other value. */
 export function toText(json: string): string | null {
   return json.startsWith('"') || json === 'null' ? JSON.parse(json) : json;

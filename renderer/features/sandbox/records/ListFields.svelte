@@ -87,7 +87,8 @@
         ...LIST_FORMS.map((value) => ({ value, label: t(`compose.form.${value}`) })),
       ]}
       value={form ?? ''}
-      onChange={(chosen) => editor.choose({ choices: chosen === '' ? {} : { form: chosen } })}
+      onChange={(chosen) =>
+        editor.choose({ choices: chosen === '' ? {} : { form: chosen, hasHeader: choices.hasHeader } })}
     />
     {#if form === 'lines'}
       <div style:--field-width="5.5rem">
@@ -114,7 +115,20 @@
         onChange={(name) => editor.choose({ choices: { ...choices, keyField: name || undefined } })}
       />
     {/if}
+    {#if form?.startsWith('table') && !editor.isHeaderUnclear}
+      <label>
+        <input
+          type="checkbox"
+          checked={choices.hasHeader !== false}
+          onchange={({ currentTarget }) => editor.chooseHeader(currentTarget.checked)}
+        >
+        {t('compose.hasHeader')}
+      </label>
+    {/if}
   </div>
+  {#if !editor.problem && editor.reading?.ignoredFields?.length}
+    <p class="faint">{t('compose.ignoredFields', { names: editor.reading.ignoredFields.join(', ') })}</p>
+  {/if}
 {/if}
 {#if records.length > 0 && process.list}
   <ListPreview {records} position={process.list.position} />
@@ -139,6 +153,11 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 6px 14px;
+  }
+  input {
+    margin: 0 2px 0 0;
+    vertical-align: -2px;
+    accent-color: var(--accent);
   }
   .name {
     flex: 1 1 0;

@@ -141,7 +141,20 @@
     {/if}
     {#if editor.problem}
       <p role="alert">{format(editor.problem)}<br>{t('compose.unchanged')}</p>
-      {#if editor.question}
+      {#if editor.isHeaderUnclear}
+        <div class="button-row">
+          {#each [false, true] as hasHeader (hasHeader)}
+            <Button
+              onclick={(event) => {
+                focusPanel(event.currentTarget);
+                editor.chooseHeader(hasHeader);
+              }}
+            >
+              {t(hasHeader ? 'compose.firstIsHeader' : 'compose.firstIsRecord')}
+            </Button>
+          {/each}
+        </div>
+      {:else if editor.question}
         {const { position, count } = $derived(editor.question)}
         <div class="button-row">
           {#if position > 0}

@@ -1,7 +1,6 @@
 import { SvelteSet } from 'svelte/reactivity';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { describeError, type Message, MessageError } from '#core/base/message.ts';
-import { decodeUserText } from '#core/base/user-text.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { isInstanceOf } from '#core/lab-api/instances.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -12,9 +11,15 @@ import {
 } from '#core/lab-api/records/compare-lists.ts';
 import { formatRecords } from '#core/lab-api/records/format-records.ts';
 import { formatListLine, type ListSetting } from '#core/lab-api/records/list-setting.ts';
-import { type ReadResult, readRecords, requireListSize } from '#core/lab-api/records/read-records.ts';
+import {
+  decodeRecordsFile,
+  type ReadResult,
+  readRecords,
+  requireListSize,
+} from '#core/lab-api/records/read-records.ts';
 import type { ListReading, ListRecord } from '#core/lab-api/records/record-list.ts';
 import { recordMessage } from '#core/lab-api/records/record-messages.ts';
+import { UnclearHeaderError } from '#core/lab-api/records/split-table.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { desktop } from '../../../app/connection/desktop.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
@@ -58,6 +63,8 @@ export class RecordsEditor {
   problem: Message | undefined = $state.raw();
   /** Set while an edit waits for the user's answer, because it changes a record that was sent. `position` follows the sent records. */
   question: { readonly position: number; readonly count: number } | undefined = $state.raw();
+  /** True while the user has to say whether the table has a header. */
+  isHeaderUnclear = $state(false);
   /** Whether the stored list has yet to arrive. */
   isLoading = $state(false);
   isSaving = $state(false);
@@ -153,11 +160,12 @@ export class RecordsEditor {
   /** Replaces the list with another text. Of the earlier choices, it keeps the key if the text has it, as a corrected file does. */
   replaceText(text: string, fileName = ''): void {
     const { keyField, keySeparator } = this.choices;
-    const choices = { keyField, keySeparator };
+    const hasHeader = fileName === this.fileName && fileName !== '' ? this.choices.hasHeader : undefined;
+    const choices = { keyField, keySeparator, hasHeader };
     this.#forgetSource();
     this.#isTyped = false;
     this.fileName = fileName;
-    this.choose({ mode: 'list', text, choices: hasKey(text, fileName, choices) ? choices : {} });
+    this.choose({ mode: 'list', text, choices: hasKey(text, fileName, choices) ? choices : { hasHeader } });
   }
 
   /** Replaces the list with one that a producer has had. */
@@ -167,6 +175,11 @@ export class RecordsEditor {
       this.fileName = list.name;
       this.choose({ mode: 'list', text, choices: reading, topic });
     });
+  }
+
+  /** Sets whether the table has a header. That renames its columns, so the key is chosen again. */
+  chooseHeader(hasHeader: boolean): void {
+    this.choose({ choices: { hasHeader } });
   }
 
   /** Answers the `question` with the position at which to continue. */
@@ -179,7 +192,7 @@ export class RecordsEditor {
   async openFile(file: File): Promise<void> {
     try {
       requireListSize(file.size);
-      const text = decodeUserText(new Uint8Array(await file.arrayBuffer()), file.name);
+      const text = decodeRecordsFile(new Uint8Array(await file.arrayBuffer()), file.name);
       if (text.trim() === '') throw new MessageError(recordMessage('records.none'));
       this.replaceText(text, file.name);
     } catch (error) {
@@ -259,6 +272,7 @@ export class RecordsEditor {
     this.#unsaved.clear();
     this.isSaving = true;
     this.question = undefined;
+    this.isHeaderUnclear = false;
     const instances = this.#listInstances();
     // A zombie can be further on, but its successor sends those records again anyway.
     const current = instances.filter(({ fencing }) => !fencing);
@@ -277,6 +291,7 @@ export class RecordsEditor {
     } catch (error) {
       for (const part of parts) this.#unsaved.add(part);
       this.problem = describeError(error);
+      this.isHeaderUnclear = error instanceof UnclearHeaderError;
       throw labError('WINDOW', this.problem);
     } finally {
       this.isSaving = false;
@@ -308,8 +323,9 @@ export class RecordsEditor {
 
   async #storeList(set: (records: OwnRecords) => Promise<unknown>): Promise<void> {
     const { text, fileName: name, topic } = this;
-    const { records, reading, keyFields } = readRecords(text, { ...this.choices, fileName: name });
-    this.reading = { reading, keyFields };
+    const { records, ...read } = readRecords(text, { ...this.choices, fileName: name });
+    const { reading } = read;
+    this.reading = read;
     const position = this.#findPosition(records);
     const lines = records.map((record) => formatListLine({ ...record, topic: record.topic ?? topic }));
     const upload = await uploadFile(
@@ -348,10 +364,14 @@ export class RecordsEditor {
 }
 
 /** Returns true if a text can be read with the key of an earlier one. */
-function hasKey(text: string, fileName: string, { keyField, keySeparator }: Partial<ListReading>): boolean {
+function hasKey(
+  text: string,
+  fileName: string,
+  { keyField, keySeparator, hasHeader }: Partial<ListReading>,
+): boolean {
   try {
     if (keyField === undefined && !keySeparator) return false;
-    const { reading, keyFields } = readRecords(text, { fileName });
+    const { reading, keyFields } = readRecords(text, { fileName, hasHeader });
     if (keyField !== undefined) return keyFields.includes(keyField);
     return reading.form === 'lines' && readRecords(text, { keySeparator }).records.length > 0;
   } catch (error) {

@@ -39,6 +39,6 @@ test.each([
 test('doctor --config reads properties as Java does', () => {
   const text = '# 주문\nacks=all';
   expect(run('doctor --config a.properties', toCp949(text))).toContain('starts with these settings');
-  expect(run('doctor --config a.conf', toUtf16(text))).toContain(NOT_UTF8);
+  expect(run('doctor --config a.conf', toUtf16(text))).toContain('Java would find no setting');
   expect(run('doctor --config a.conf', Buffer.from('\ufeffacks=1'))).toContain('"acks" is ignored');
 });

@@ -29,5 +29,5 @@ test.each([
 
 test('decodes properties as Java does, and rejects UTF-16', () => {
   expect(decodeJavaProperties(Buffer.from('\ufeffa'), 'a')).toBe('\u00ef\u00bb\u00bfa');
-  expect(() => decodeJavaProperties(utf16(`\ufeff${TEXT}`), 'a')).toThrow(NOT_UTF8);
+  expect(() => decodeJavaProperties(utf16(`\ufeff${TEXT}`), 'a')).toThrow('EUTF16');
 });

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatRecords } from '#core/lab-api/records/format-records.ts';
-import { type ReadOptions, readRecords } from '#core/lab-api/records/read-records.ts';
+import { decodeRecordsFile, type ReadOptions, readRecords } from '#core/lab-api/records/read-records.ts';
 import { LIST_BYTES_MAX, LIST_RECORDS_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
 
 const ORDERS = [
@@ -82,10 +82,93 @@ describe('tables', () => {
     ['tabs and mixed line endings', 'id\t이름\t2\t1\r\n007\t김서연\t1,5\t\n'],
     ['empty rows and columns', '\n,,,,,\nid,이름,2,1,,\n\n007,김서연,"1,5",,,\n,,,,,\n'],
   ])('turns a row with %s into an object of strings', (_, text) => {
-    expect(readPairs(text, { ...CSV, keyField: 'id' })).toEqual([
+    expect(readPairs(text, { ...CSV, keyField: 'id', hasHeader: true })).toEqual([
       ['007', '{"id":"007","이름":"김서연","2":"1,5","1":""}'],
     ]);
   });
+});
+
+test.each(['\r\n', '\n', '\r'])(
+  'reads inch marks and quoted cells in a table whose lines end with %j',
+  (end) => {
+    const text = ['key,value', '1a,27" monitor', '2a,cable', '3a,"a,b"', '4a,32"', ''].join(end);
+    expect(readPairs(text, CSV).map(([, value]) => value)).toEqual(['27" monitor', 'cable', 'a,b', '32"']);
+  },
+);
+
+test('reads a table without a header', () => {
+  const options = { ...CSV, hasHeader: false };
+  expect(readPairs('k-1\t{"a":1,"b":2,"c":3}\nk-2\t', options)).toEqual([
+    ['k-1', '{"a":1,"b":2,"c":3}'],
+    ['k-2', ''],
+  ]);
+  expect(readPairs('7,Mina,Seoul', { ...options, keyField: '1' })).toEqual([
+    ['7', '{"1":"7","2":"Mina","3":"Seoul"}'],
+  ]);
+});
+
+test.each([
+  ['orders.xlsx', [0x50, 0x4b, 3, 4, 0], 'workbook'],
+  ['orders.jsonl.gz', [0x1f, 0x8b, 8, 0], 'compressed'],
+])('names what %s is', (name, bytes, message) => {
+  expect(() => decodeRecordsFile(Uint8Array.from(bytes), name)).toThrow(message);
+});
+
+describe('dumps of a topic', () => {
+  const VALUE = '{"item":"green tea","amount":9007199254740993}';
+  const value = JSON.stringify(VALUE);
+  const wrap = (payload: string, encoding: string) =>
+    `{"payload": ${payload}, "encoding": "${encoding}", "isPayloadNull": ${encoding === 'null'}, "schemaId": 0}`;
+  const place = '"partition":7,"offset":41';
+  const key = wrap('"k"', 'text');
+
+  test.each([
+    [
+      'kcat',
+      `{"topic":"orders",${place},"tstype":"create","ts":1,"broker":1,"headers":["trace","t"],"key":"k","payload":${value}}
+       {"topic":"orders",${place},"tstype":"create","ts":1,"broker":1,"key":"k","payload":null}`,
+      'topic,partition,offset,tstype,ts,broker',
+    ],
+    [
+      'Kafka UI',
+      `[{"Value":${value},"Offset":1,"Key":"k","Partition":7,"Headers":{"trace":"t"},"Timestamp":"2027"},
+        {"Offset":2,"Key":"k","Partition":7,"Headers":{},"Timestamp":"2027"}]`,
+      'Offset,Partition,Timestamp',
+    ],
+    [
+      'AKHQ',
+      `[{${place},"timestamp":"2027","valueSchemaId":"3","headers":[{"key":"trace","value":"t"}],"key":"k","value":${value}},
+        {${place},"timestamp":"2027","key":"k"}]`,
+      'partition,offset,timestamp,valueSchemaId',
+    ],
+    [
+      'Redpanda Console',
+      `[{"partitionID":7,"offset":1,"compression":"none","headers":[{"key":"trace","value":${wrap('"t"', 'text')}}],
+         "key":${key},"value":${wrap('{\n  "item": "green tea",\n  "amount": 9007199254740993\n}', 'json')}},
+        {"partitionID":7,"offset":2,"headers":[],"key":${key},"value":${wrap('null', 'null')}}]`,
+      'partitionID,offset,compression',
+    ],
+  ])('reads the records of %s', (_, text, ignored) => {
+    const { records, ignoredFields } = readRecords(text);
+    expect(records).toEqual([
+      { key: 'k', value: VALUE, headers: [{ key: 'trace', value: 't' }] },
+      { key: 'k', value: null, headers: [] },
+    ]);
+    expect(String(ignoredFields)).toBe(ignored);
+  });
+
+  test('reads Kafka UI’s table', () => {
+    const text = `Value,Offset,Key,Partition,Headers,Timestamp\n"'-5","0","k","7","{""trace"":""t""}","2027"`;
+    expect(readRecords(text, CSV).records).toEqual([
+      { key: 'k', value: '-5', headers: [{ key: 'trace', value: 't' }] },
+    ]);
+  });
+
+  test.each([
+    '{"partition":"north","offset":3,"value":9,"unit":"mm"}',
+    '{"timestamp":1,"value":21.5}',
+    '{"partition":1,"offset":3}',
+  ])('leaves %s a value', (text) => expect(readPairs(text)).toEqual([[null, text]]));
 });
 
 describe('lines', () => {
@@ -108,7 +191,17 @@ test.each<[string, ReadOptions, string]>([
   [`[\n${ORDERS[0]},\n${ORDERS[1]}`, {}, 'Line 3: The JSON array is not closed'],
   ['{"id":1}\t{"a":1}', {}, 'Line 1: More text follows'],
   [ORDERS.join('\n'), { keyField: '1' }, 'Line 2: There is no field "1"'],
-  [ORDERS.join('\n'), { form: 'jsonRecords' }, 'Line 1: Expected a record'],
+  [ORDERS.join('\n'), { form: 'jsonRecords' }, 'Line 1: A record has no field "meta"'],
+  ['{"key":"a","value":1}\n{"key":"b","value":2,"header":{}}', {}, 'Line 2: A record has no field "header"'],
+  ['{"kye":"a","value":1}\n{"key":"b","value":2}', {}, 'Line 1: A record has no field "kye"'],
+  ['{"key":"a","value":1}\n{"key":"c"}', {}, 'Line 2: The field "value" is missing'],
+  ['1,Mina,Seoul\n2,Joon,Busan', CSV, 'Line 1: This row can be a record'],
+  ['acct-1\t{"owner":"mina"}', CSV, 'because it has the cell {"owner":"mina"}'],
+  [
+    '{"partitionID":0,"offset":0,"value":{"payload":"AAE=","encoding":"binary","isPayloadNull":false}}',
+    {},
+    'Line 1: This record was saved as it is displayed',
+  ],
   ['{"value":"a"}\n{"value":"b","partition":-1}', {}, 'Line 2: The partition'],
   ['{"value":"a","topic":"../x y"}', {}, 'Line 1: The topic'],
   ['{"value":{"base64":"?"}}', {}, 'Line 1: The value is not valid base64'],
@@ -131,7 +224,7 @@ test('accepts a list at its limits, and rejects one more record or byte', () => 
   const value = 'x'.repeat(LIST_BYTES_MAX - 3);
   expect(readRecords(`${value}가`).records).toHaveLength(1);
   expect(() => readRecords(`${value}x가`)).toThrow('larger than 8 MiB');
-  expect(() => readRecords(`${'n'.repeat(1000)}\n${lines}`, CSV)).toThrow('larger than 8 MiB');
+  expect(() => readRecords(`${'n'.repeat(1000)}\n${lines}`, CSV)).toThrow('repeats the names of the columns');
 });
 
 describe('editing a stored list', () => {
