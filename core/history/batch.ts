@@ -92,18 +92,27 @@ export function isCertainRetry({ evidence, request }: Attempt): boolean {
   return evidence !== null && (evidence !== 'sameContent' || request.report?.isRetry === true);
 }
 
-/** Returns true if a copy follows that of a batch which its client first sent later. */
+/** Returns true if a copy follows one of records that its client sent later. */
 export function isOvertaken({ seq, attempt, partition }: Copy): boolean {
-  const findFirstSeq = (each: Attempt | undefined) => each?.batch.attempts[0]?.request.seq ?? 0;
+  const [own] = attempt?.batch.attempts ?? [];
+  if (own === undefined) return false;
   const { copies } = partition;
-  return copies
-    .slice(countBy(copies, findFirstSeq(attempt)), countBy(copies, seq - 1))
-    .some(
-      (other) =>
-        other.attempt?.request.processId === attempt?.request.processId &&
-        other.attempt?.request.clientId === attempt?.request.clientId &&
-        findFirstSeq(other.attempt) > findFirstSeq(attempt),
-    );
+  return copies.slice(countBy(copies, own.request.seq), countBy(copies, seq - 1)).some((copy) => {
+    const [other] = copy.attempt?.batch.attempts ?? [];
+    const isOwn =
+      other?.request.processId === own.request.processId && other.request.clientId === own.request.clientId;
+    return isOwn && hasLaterRecords(other, own);
+  });
+}
+
+/** The parts of a split batch are sent after the batches behind it, but keep their sequence numbers. */
+function hasLaterRecords(a: Attempt, b: Attempt): boolean {
+  const [first, second] = [a.request.arrival, b.request.arrival];
+  const isNumbered =
+    a.sent.baseSequence >= 0 &&
+    first?.producerId === second?.producerId &&
+    first?.producerEpoch === second?.producerEpoch;
+  return isNumbered ? a.sent.baseSequence > b.sent.baseSequence : a.request.seq > b.request.seq;
 }
 
 function listCopies({ attempts }: Batch, at: Seq): Copy[] {

@@ -20,7 +20,7 @@ const TRANSACTION_TIMEOUT = inBoth('transaction.timeout.ms');
 const NAMES_BY_ERROR: { readonly [error in ErrorId]?: Names } = {
   OFFSET_OUT_OF_RANGE: inBoth('auto.offset.reset'),
   REQUEST_TIMED_OUT: inBoth('request.timeout.ms'),
-  MESSAGE_TOO_LARGE: { java: 'max.request.size', librdkafka: 'message.max.bytes' },
+  MESSAGE_TOO_LARGE: { java: 'batch.size, max.request.size', librdkafka: 'batch.size, message.max.bytes' },
   INCONSISTENT_GROUP_PROTOCOL: inBoth('partition.assignment.strategy'),
   INVALID_SESSION_TIMEOUT: inBoth('session.timeout.ms'),
   INVALID_TRANSACTION_TIMEOUT: TRANSACTION_TIMEOUT,
