@@ -33,7 +33,7 @@ const en = {
   sources: {
     measured: 'measured on the built-in broker',
     recorded: 'recorded from a real client',
-    'emulated-client': 'emulated older client',
+    'emulated-client': 'older clients are emulated',
   },
 };
 
@@ -65,7 +65,7 @@ const ko: typeof en = {
   sources: {
     measured: '내장 브로커에서 측정',
     recorded: '실제 클라이언트 기록',
-    'emulated-client': '구버전 클라이언트 에뮬레이션',
+    'emulated-client': '구버전 클라이언트는 에뮬레이션',
   },
 };
 

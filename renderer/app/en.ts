@@ -148,6 +148,7 @@ export const appEn = {
   'keys.filter': 'filter the list',
   'keys.areas': 'switch between the main screens',
   'keys.settings': 'open the settings',
+  'keys.demoPredict': 'choose a prediction in the demo',
   'keys.demoKill': 'kill instead of pause in the demo',
   'keys.demo': 'next and previous step of the demo',
   'keys.process': 'pause, resume, kill the selected process',

@@ -149,6 +149,7 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'keys.filter': '목록 필터',
   'keys.areas': '화면 전환',
   'keys.settings': '설정 열기',
+  'keys.demoPredict': '데모에서 예상 결과 선택',
   'keys.demoKill': '데모에서 일시 정지 대신 강제 종료',
   'keys.demo': '데모의 다음 단계와 이전 단계',
   'keys.process': '선택한 프로세스 일시 정지, 재개, 강제 종료',

@@ -99,7 +99,12 @@ test.describe('in a used lab', () => {
   }) => {
     const { ui, narration } = await openDemo(page, lab.url);
     await ui.goTo('Demo');
-    await pressThrough(ui, 'Space', DEMO_BUTTONS.slice(0, -1));
+    await pressThrough(ui, 'Space', DEMO_BUTTONS.slice(0, -2));
+    const third = page.getByRole('button', { name: /^C .*47/ });
+    await expect(third).toBeEnabled();
+    await page.keyboard.press('c');
+    await expect(third).toHaveAttribute('aria-pressed', 'true');
+    await pressThrough(ui, 'Space', DEMO_BUTTONS.slice(-2, -1));
     await ui.step('Inspect the rejection').click();
 
     const lane = ui.lane('demo-orders-0');

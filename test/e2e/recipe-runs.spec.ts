@@ -135,7 +135,18 @@ test('turns off what a recipe turned on when it is left', async ({ page, lab, ui
   test.slow();
   const expectFaults = (rules: readonly object[], isOn: boolean) =>
     expect.poll(() => lab.call('faults.list', {})).toMatchObject({ value: { rules, stepping: { isOn } } });
-  const exits = [() => ui.button('Close the recipe').click(), () => page.reload()];
+  const close = () => ui.button('Close the recipe').click();
+  const closeAfterReload = async () => {
+    const { value } = await lab.call('faults.list', {});
+    await page.reload();
+    await recipe.expectStatus('running');
+    await expectFaults(
+      value.rules.map(({ id }) => ({ id })),
+      value.stepping.isOn,
+    );
+    await close();
+  };
+  const exits = [close, closeAfterReload];
   for (const leave of [...exits, () => ui.goTo('Course')]) {
     await recipe.choose('Lose an acknowledged record');
     await recipe.expectStatus('running');

@@ -218,7 +218,7 @@ for (const { id } of RECIPES.filter(({ expandsCard }) => !expandsCard))
     await recipe.finish(() => presenter.expectLegibleSlide(CONTROLS_TEXT_SIZE_MIN));
   });
 
-test('repeats a late EndTxn under the other version', async ({ ui, recipe }) => {
+test('repeats a late EndTxn under the other version', async ({ lab, ui, recipe }) => {
   await recipe.choose('Deliver a late EndTxn');
   await recipe.finish();
   await expect(ui.status).toContainText('rejected the delayed EndTxn');
@@ -228,4 +228,6 @@ test('repeats a late EndTxn under the other version', async ({ ui, recipe }) => 
   await expect(ui.status).toContainText('ended a later transaction');
   await ui.stepSwitch.click();
   await expect(ui.clients).toContainText('The coordinator has none open');
+  await ui.button('Close the recipe').click();
+  await expect.poll(() => lab.call('lab.describe', null)).toMatchObject({ transactionVersion: 2 });
 });

@@ -4,7 +4,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import QuestionOptions from '../../ui/controls/QuestionOptions.svelte';
-  import type { Prediction } from './demo-store.svelte.ts';
+  import { PREDICTIONS } from './demo-store.svelte.ts';
 
   interface Props {
     readonly values: DemoValues;
@@ -15,16 +15,17 @@
   const { values, isStage = false }: Props = $props();
   const { demo } = useLabWindow();
   const text = useText();
-  const OPTIONS: readonly Prediction[] = ['append', 'appendAbort', '47', '90'];
   const params = $derived(toTextParams(values));
-  const correctOption = $derived(OPTIONS.find((option) => option === String(values.rejectedCode)) ?? null);
+  const correctOption = $derived(
+    PREDICTIONS.find((option) => option === String(values.rejectedCode)) ?? null,
+  );
   const isAnswered = $derived(correctOption !== null);
 </script>
 
 <fieldset class={{ stage: isStage }}>
   <legend class={{ 'sr-only': isStage }}>{text.t('demo.question', params)}</legend>
   <QuestionOptions
-    options={OPTIONS.map((id) => ({ id, label: text.t(`demo.question.${id}`) }))}
+    options={PREDICTIONS.map((id) => ({ id, label: text.t(`demo.question.${id}`) }))}
     selectedOption={demo.prediction}
     {correctOption}
     disabled={isAnswered}

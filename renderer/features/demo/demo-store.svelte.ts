@@ -18,7 +18,8 @@ import type { SourceStore } from '../sources/source-store.svelte.ts';
 import type { TransactionsStore } from '../transactions/transactions-store.svelte.ts';
 
 /** A choice in the demo's quiz. The numbers are Kafka error codes. */
-export type Prediction = 'append' | 'appendAbort' | '47' | '90';
+export const PREDICTIONS = ['append', 'appendAbort', '47', '90'] as const;
+export type Prediction = (typeof PREDICTIONS)[number];
 
 /** The action of the demo's main button, Space and a presentation remote. Only a button can `startOver`. */
 export type DemoPrimaryAction =

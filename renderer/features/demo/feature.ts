@@ -3,6 +3,7 @@ import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
 import type { FeatureFactory } from '../../app/feature.ts';
 import { createStepKeys } from '../../app/step-keys.ts';
 import LabScreen from '../processes/LabScreen.svelte';
+import { PREDICTIONS } from './demo-store.svelte.ts';
 
 /** Registers the Demo area. */
 export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
@@ -38,6 +39,13 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
       })),
     shortcuts: [
       stepKeys,
+      {
+        description: 'keys.demoPredict',
+        keys: Object.fromEntries(
+          PREDICTIONS.map((option, index) => ['ABCD'.charAt(index), () => (demo.prediction = option)]),
+        ),
+        when: () => labWindow.isDemoShown && demo.view?.situation === 'zombie',
+      },
       {
         description: 'keys.demoKill',
         // A presentation remote's button for a blank screen sends one of these.

@@ -7,7 +7,6 @@
   import NextButton from '../next/NextButton.svelte';
   import { formatAction, formatProgress } from './format-progress.ts';
   import { useRecipes } from './recipe-store.svelte.ts';
-  import type { Recipe } from './recipes.ts';
 
   const { isOnSlide }: { readonly isOnSlide: boolean } = $props();
   const labWindow = useLabWindow();
@@ -19,11 +18,6 @@
   const progress = $derived(starting || cursor.isPast ? null : recipes.progress.value);
   const status = $derived(progress?.status);
   const otherVersion = $derived(session.lab?.transactionVersion === 2 ? 1 : 2);
-
-  async function repeat(repeated: Recipe): Promise<void> {
-    await labWindow.setTransactionVersion(otherVersion);
-    await recipes.start(repeated);
-  }
 </script>
 
 {#if recipe}
@@ -59,7 +53,9 @@
           >
         {/if}
         {#if status === 'reached' && recipe.comparesVersions && session.lab?.profile === '4.x'}
-          <Button onclick={() => repeat(recipe)}>{t('recipe.repeat', { version: otherVersion })}</Button>
+          <Button onclick={() => recipes.repeatUnder(otherVersion)}
+            >{t('recipe.repeat', { version: otherVersion })}</Button
+          >
         {:else}
           <Button onclick={() => recipes.start(recipe)}>{t('recipe.again')}</Button>
         {/if}

@@ -4,7 +4,7 @@ import { isSameProducer } from '#core/base/same-producer.ts';
 import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
-import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { ProcessView, ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { findPreset, holdsReplication } from '../../faults/fault-rules.ts';
 import type { CallLab } from '../next/sandbox-action.ts';
 import { command, deliver, miss, type RecipeProgress, type RecipeState, step } from './recipe-progress.ts';
@@ -24,6 +24,8 @@ const RECORD_SETTINGS: readonly string[] = [
 export interface RecipeRun extends Pick<RecipeState, 'process' | 'producer'> {
   readonly recipe: Recipe;
   readonly recorded: RecordedRun;
+  /** The lab's transaction version before the recipe was repeated under the other one. */
+  readonly earlierVersion?: TransactionVersion | undefined;
 }
 
 /**
@@ -76,10 +78,16 @@ export async function releaseOthers(call: CallLab, run: RecipeRun): Promise<void
   if (run.recipe.fault === 'holdReplication') await removeOwnRules(call, run);
 }
 
-/** Turns off the fault and the stepping that a run turned on. Later steps are no longer the run's. */
+/** Turns off the fault, the stepping and the transaction version that a run turned on. Later steps are no longer the run's. */
 export async function closeRun(call: CallLab, run: RecipeRun): Promise<void> {
   await removeOwnRules(call, run);
   await call('sandbox.endRecipe', null);
+  const { earlierVersion: transactionVersion } = run;
+  if (
+    transactionVersion !== undefined &&
+    transactionVersion !== (await call('lab.describe', null)).transactionVersion
+  )
+    await call('lab.setTransactionVersion', { transactionVersion });
 }
 
 /**

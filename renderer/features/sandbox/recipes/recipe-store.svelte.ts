@@ -15,7 +15,7 @@ import { RECIPES, type Recipe } from './recipes.ts';
 
 /** The sessionStorage key of the recipe to start, and of the lesson to return to, after the page reloads with three brokers. */
 const PENDING_KEY = 'fencepost.pendingRecipe';
-/** The sessionStorage key of the latest run, which a reload closes. */
+/** The sessionStorage key of the latest run, which a reload continues if it is in progress. */
 const LATEST_KEY = 'fencepost.latestRecipe';
 
 interface Stored {
@@ -130,15 +130,27 @@ export class RecipeStore {
   }
 
   /** Starts a recipe. A switch to three brokers waits for confirmation unless the lab is unused. */
-  async start(recipe: Recipe): Promise<void> {
+  async start(
+    recipe: Recipe,
+    earlierVersion = this.run?.recipe === recipe ? this.run.earlierVersion : undefined,
+  ): Promise<void> {
     if (this.starting !== null) return;
     if (recipe.tab !== 'replicas' || this.#labWindow.session.brokerCount > 1) {
       if (this.#rerun.view && !(await this.#rerun.stop())) return;
       this.starting = recipe;
-      await this.#labWindow.attempt(() => this.#startClients(recipe));
+      await this.#labWindow.attempt(() => this.#startClients(recipe, earlierVersion));
       this.starting = null;
     } else if (this.#rerun.view || (await this.#isLabInUse())) this.unconfirmed = recipe;
     else await this.restartWith(recipe);
+  }
+
+  /** Starts the finished recipe again under another transaction version, which lasts until it is closed. */
+  async repeatUnder(version: 1 | 2): Promise<void> {
+    const { run } = this;
+    if (run === null) return;
+    const { earlierVersion = this.#labWindow.session.lab?.transactionVersion } = run;
+    await this.#labWindow.setTransactionVersion(version);
+    await this.start(run.recipe, earlierVersion);
   }
 
   /** Restarts the lab with three brokers, which reloads the page, and then starts a recipe. Returns false on failure. */
@@ -158,18 +170,31 @@ export class RecipeStore {
     return isRestarting;
   }
 
-  /** Closes the run that was open, and starts the recipe for which the lab was restarted, unless three brokers failed to start. */
+  /** Continues or closes the run that was open, and starts the recipe for which the lab was restarted, unless three brokers failed to start. */
   resumeAfterReload(): void {
     const { run, isOpen } = takeStored(LATEST_KEY);
     // A lab that has started since has none of the run's faults.
     if (run && run.process.startedAtMs >= (this.#labWindow.session.lab?.startedAtMs ?? Infinity)) {
       this.#remember(run, false);
-      if (isOpen) void this.#labWindow.attempt(() => closeRun(this.#call, run));
+      if (isOpen) void this.#labWindow.attempt(() => this.#continue(run));
     }
     const { id, lesson } = takeStored(PENDING_KEY);
     const recipe = RECIPES.find((each) => each.id === id);
     if (recipe !== undefined && this.#labWindow.session.brokerCount > 1) void this.start(recipe);
     if (lesson) void this.#labWindow.course.restore(lesson);
+  }
+
+  /** Closing a run would deliver the message that it holds. A stored run has lost its recipe's functions. */
+  async #continue(stored: RecipeRun): Promise<void> {
+    const recipe = RECIPES.find(({ id }) => id === stored.recipe.id);
+    const run = recipe && { ...stored, recipe };
+    if (!run || (await readProgress(this.#call, run)).status !== 'running')
+      return closeRun(this.#call, stored);
+    if (this.run ?? this.starting) return;
+    this.#remember(run, true);
+    this.run = run;
+    await this.progress.reload();
+    this.#show(run.recipe);
   }
 
   /** Selects the client of the step, so that the picture shows its result. */
@@ -237,15 +262,17 @@ export class RecipeStore {
     return views.some(({ isLoaded, value }) => !isLoaded || value.length > 0) || Boolean(session.lab?.remote);
   }
 
-  async #startClients(recipe: Recipe): Promise<void> {
+  async #startClients(recipe: Recipe, earlierVersion: RecipeRun['earlierVersion']): Promise<void> {
     const { labStore, selection, session } = this.#labWindow;
     if (session.isClusterDown) await session.call('broker.start', null);
     await this.#sandbox.loadNames();
     const defaults = this.#sandbox.suggestSettings(recipe.isTransactional ? 'transactional' : 'idempotent');
     const topic = this.#sandbox.topic ? labStore.suggestName(recipe.topic) : defaults.topic;
+    const { run: open } = this;
     this.#hide();
+    if (open?.earlierVersion !== undefined && open.recipe !== recipe) await closeRun(this.#call, open);
     await endRun(this.#call, this.#latest, await this.#sandbox.listEditedIds());
-    const run = await startRun(this.#call, recipe, { ...defaults, topic });
+    const run = { ...(await startRun(this.#call, recipe, { ...defaults, topic })), earlierVersion };
     this.#remember(run, true);
     await labStore.reloadClients();
     this.run = run;

@@ -25,17 +25,18 @@ interface ExpectedDistribution {
   readonly batches: string;
   /** The distance from each record's partition to the next one's. */
   readonly step: number;
-  readonly storedValues: string;
+  /** The values of each partition, in order of first use. */
+  readonly storedValues: readonly string[];
 }
 const ROUND_ROBIN: ExpectedDistribution = {
   batches: '2 2 1',
   step: 1,
-  storedValues: 'record1 record4 | record2 record5 | record3',
+  storedValues: ['record1 record4', 'record2 record5', 'record3'],
 };
 const SINGLE_PARTITION: ExpectedDistribution = {
   batches: '5',
   step: 0,
-  storedValues: 'record1 record2 record3 record4 record5',
+  storedValues: ['record1 record2 record3 record4 record5'],
 };
 
 /**
@@ -103,7 +104,7 @@ interface ObservedDistribution {
   readonly partitions: readonly number[];
   /** The record count of each closed batch, largest first. */
   readonly batches: readonly number[];
-  /** The stored values per partition, in order of first use: `record1 record4 | record2 record5 | record3`. */
+  /** The stored values per partition, in order of first use: `P0: record1 record4 | P1: record2 record5 | P2: record3`. */
   readonly storedValues: string;
 }
 
@@ -132,7 +133,7 @@ function formatStoredValues(context: ScenarioContext, topic: string, partitions:
       .filter((record) => record.partition === partition)
       .map(({ value }) => value.trimEnd())
       .join(' ');
-  return [...new Set(partitions)].map(valuesIn).join(' | ');
+  return [...new Set(partitions)].map((partition) => `P${partition}: ${valuesIn(partition)}`).join(' | ');
 }
 
 function checkDistribution(
@@ -154,7 +155,8 @@ function checkDistribution(
     ...(step === 'default' && { supportsClaim: partitions === rotate(1) }),
   });
   context.check(`${step}Batches`, { expected: expected.batches, observed: observed.batches, refs });
-  context.check(`${step}Disk`, { expected: expected.storedValues, observed: observed.storedValues, refs });
+  const stored = expected.storedValues.map((values, i) => `P${(first + i) % PARTITIONS}: ${values}`);
+  context.check(`${step}Disk`, { expected: stored.join(' | '), observed: observed.storedValues, refs });
 }
 
 function formatPartitions(partitions: readonly number[]): string {
