@@ -99,13 +99,21 @@ export const GROUP_STATE = struct({
   ),
 });
 
-/** A group member whose heartbeats have stopped, and the session timeout at which its coordinator removes it. */
+/** A group member whose heartbeats have stopped, and the timeout at which its coordinator removes it. */
 export type SilentMember = InferOutput<typeof SILENT_MEMBER>;
-export const SILENT_MEMBER = struct({ memberId: name, timeoutMs: decimal, expiresAtMs: time });
+export const SILENT_MEMBER = struct({
+  memberId: name,
+  timeoutMs: decimal,
+  expiresAtMs: time,
+  isRebalanceTimeout: optional(flag),
+});
 
 /** An offset in a partition. */
 export type PartitionOffset = InferOutput<typeof PARTITION_OFFSET>;
 export const PARTITION_OFFSET = struct({ topic: name, partition: integer, offset: decimal });
+
+/** The isolation level of a consumer's Fetch request, and the offsets from which it reads. */
+export const FETCH_POSITIONS = struct({ isReadCommitted: flag, offsets: list(PARTITION_OFFSET) });
 
 /** Returns the distinct topics of a transactional ID's or a group's partitions. */
 export function listTopics({ partitions }: TransactionalIdState | GroupState): string[] {

@@ -22,6 +22,7 @@ import {
   WORKSPACE,
 } from './client-fields.ts';
 import {
+  FETCH_POSITIONS,
   GROUP_STATE,
   PARTITION_OFFSET,
   PARTITION_STATE,
@@ -203,6 +204,10 @@ const DIRECT_EVENTS = {
           ),
         }),
       ),
+      /** Of a consumer's Fetch that returned nothing, for up to 100 partitions, including those that only its fetch session has. */
+      positions: optional(FETCH_POSITIONS),
+      /** Up to 20 topics that a Metadata request named without allowing their creation, and that do not exist. */
+      unknownTopics: optional(list(name)),
       /** The offsets that ListOffsets returned for the timestamp −1 (latest), for up to 20 partitions. */
       latestOffsets: optional(list(PARTITION_OFFSET)),
       /** The node ID of the first coordinator in a FindCoordinator response. */
@@ -707,6 +712,10 @@ const DIRECT_EVENTS = {
   'client.startedAtEnd': event(
     { process: name, offsets: list(PARTITION_OFFSET) },
     'An external consumer without committed offsets began to fetch at the end of partitions that had records.',
+  ),
+  'client.positioned': event(
+    { process: name, positions: optional(FETCH_POSITIONS), unknownTopics: optional(list(name)) },
+    'The lab recorded the offsets at which an external consumer waits, or the missing topics that it requested.',
   ),
   'client.changed': event(
     { clientId: name },

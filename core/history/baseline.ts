@@ -41,8 +41,12 @@ export function createBaseline(history: History, at: Seq): readonly AnyEvent[] {
     emit('group.described', { groupId: state.groupId, topics: listTopics(state), state });
   for (const [groupId, members] of history.rebalances.silent.entries(at))
     emit('group.silenceChanged', { groupId, members });
-  for (const [id, offsets] of history.rebalances.startsAtEnd.entries(at))
-    emit('client.startedAtEnd', { process: id, offsets });
+  for (const [id, { starts, isReadCommitted, offsets, unknownTopics }] of history.readings.byProcess.entries(
+    at,
+  )) {
+    if (starts.length > 0) emit('client.startedAtEnd', { process: id, offsets: starts });
+    emit('client.positioned', { process: id, positions: { isReadCommitted, offsets }, unknownTopics });
+  }
   for (const process of history.processes.list(at)) describeProcess(history, process, at, emit);
   describeStepping(history, at, emit);
   return events;

@@ -16,6 +16,7 @@ import { Partitions } from './handlers/partitions.ts';
 import { Processes } from './handlers/processes.ts';
 import { ProducerIds } from './handlers/producer-ids.ts';
 import { ProducerResponses } from './handlers/producer-responses.ts';
+import { Readings } from './handlers/readings.ts';
 import { Rebalances } from './handlers/rebalances.ts';
 import { Rejections } from './handlers/rejections.ts';
 import { RemoteReports } from './handlers/remote-reports.ts';
@@ -58,6 +59,7 @@ export class History {
   readonly externalClients: ExternalClients;
   readonly processes: Processes;
   readonly deliveries = new Deliveries();
+  readonly readings: Readings;
   readonly rebalances: Rebalances;
   readonly faults: Faults;
   readonly gaps: Gaps;
@@ -93,6 +95,7 @@ export class History {
       this.clients,
       this.requests,
     );
+    this.readings = new Readings(this.clients, this.externalClients);
     this.rebalances = new Rebalances(add, this.externalClients);
     this.processes = new Processes(add);
     this.faults = new Faults(add, this);
@@ -116,6 +119,7 @@ export class History {
       this.externalClients,
       this.processes,
       this.deliveries,
+      this.readings,
       this.rebalances,
       this.faults,
       this.gaps,

@@ -28,7 +28,7 @@ import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
 import { InstanceTracker } from './clients/external/instance-tracker.ts';
-import { reportStartsAtEnd } from './clients/external/starts-at-end.ts';
+import { reportPositions } from './clients/external/report-positions.ts';
 import { identifyClients, type SocketOwnerLookup } from './clients/identify-clients.ts';
 import {
   createProcessConnection,
@@ -457,7 +457,7 @@ export class Lab implements LabContext {
     };
     this.#recording.add(bus.subscribe((event) => this.#record(event)));
     this.#recording.add(bus.track(this.#tracker));
-    this.#recording.add(reportStartsAtEnd(bus, history, this.#tracker));
+    this.#recording.add(reportPositions(bus, history, this.#tracker));
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);

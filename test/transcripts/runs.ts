@@ -86,6 +86,7 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `topic 1, consumer, wait 4, consumer, wait 4, A pause, A resume, wait 3, A kill, A restart, wait 1, A kill, wait 14`,
   },
   'program-starts-at-end': { actions: 'topic 1, producer, A send, java1 poll 5, A send' },
+  'program-misses-topic': { actions: 'topic 1, producer, A send, java1 poll 5 paymnets, A send' },
   'first-batch-rejected': {
     actions: `topic 1, producer batch.size=1 linger.ms=0 delivery.timeout.ms=8000, inject Produce error error=NOT_ENOUGH_REPLICAS, A send dave 3, wait 9`,
   },

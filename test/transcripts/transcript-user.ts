@@ -207,9 +207,9 @@ export class TranscriptUser {
         this.#programs.set(name, { ...program, producer, ...(id && { isOpen: false }) });
         if (id) ignoreResult(producer.initTransactions());
       },
-      poll: ([seconds]) => {
-        const consumer = this.#lab.launch().createConsumer();
-        consumer.subscribe([topic]);
+      poll: ([seconds, subscribed = topic]) => {
+        const consumer = this.#lab.launch().createConsumer({ 'allow.auto.create.topics': 'false' });
+        consumer.subscribe([subscribed]);
         return consumer.poll(Number(seconds) * 1_000);
       },
       send: () => ignoreResult(begin().send({ topic, partition: 0, value: this.#takeValue() })),

@@ -265,7 +265,11 @@ export class Dispatcher {
     const lostResponseFrame = lostResponse === undefined ? null : this.#encode(request, lostResponse);
     const completed = { response, responseFrame, lostResponseFrame, tookMs, ...exchange };
     this.#interceptor.notifyObservers(completed);
-    if (this.#bus.isObserved) this.#bus.publish('frame.exchanged', toExchangeEvent(completed, metadata));
+    if (this.#bus.isObserved)
+      this.#bus.publish(
+        'frame.exchanged',
+        toExchangeEvent(completed, metadata, this.#services.fetchSessions),
+      );
   }
 
   /**

@@ -4,9 +4,11 @@ import type { EventPayload } from '#core/events/events.ts';
 import type { SentBatch } from '#core/events/sent-batch.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import { closesFetchSession, Fetch, READ_COMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import { LATEST_TIMESTAMP, ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
+import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { LeaveGroup } from '#core/protocol/messages/13-leave-group.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
@@ -17,11 +19,16 @@ import {
   type TopicNameResolver,
 } from '#core/protocol/request-resources.ts';
 import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
+import type { FetchSessionCache } from '../replica/fetch-session.ts';
 
 type Message = { readonly [field: string]: unknown };
+/** The fields that describe the response of one API. */
+type Result = Partial<EventPayload<'frame.exchanged'>>;
 
 /** Maximum number of partitions listed in an event. */
 const PARTITIONS_MAX = 20;
+/** Maximum number of a consumer's positions in an event. */
+const POSITIONS_MAX = 100;
 /** Maximum nesting depth of topics and partitions in a message. */
 const DEPTH_MAX = 4;
 
@@ -71,6 +78,7 @@ export function toArrivalEvent(
 export function toExchangeEvent(
   exchange: CompletedExchange,
   topics: TopicNameResolver,
+  sessions: FetchSessionCache,
 ): EventPayload<'frame.exchanged'> {
   const { api, request, response, responseFrame } = exchange;
   const software = request['clientSoftwareName'];
@@ -104,7 +112,7 @@ export function toExchangeEvent(
     closesSession: (api === Fetch && closesFetchSession(request)) || undefined,
     isPollTimeout: leaveReason?.includes('poll timeout'),
     software: software ? `${software} ${request['clientSoftwareVersion']}` : undefined,
-    ...describeResult(exchange, topics),
+    ...describeResult(exchange, topics, sessions),
   };
 }
 
@@ -119,21 +127,37 @@ function listPartitions(request: Message, topics: TopicNameResolver): readonly s
 function describeFetch(
   { clientId, request, response }: CompletedExchange,
   topics: TopicNameResolver,
-): Pick<EventPayload<'frame.exchanged'>, 'fetchedBytes' | 'fetched'> {
-  const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
+  sessions: FetchSessionCache,
+): Result {
+  const { responses = [], sessionId = 0 } = response as Partial<ResponseData<typeof Fetch>>;
   const fetched = responses.flatMap((topic) =>
     topic.partitions.flatMap(({ partitionIndex: partition, records }) =>
       records?.length ? { topic, partition, records } : [],
     ),
   );
   const fetchedBytes = fetched.reduce((sum, { records }) => sum + records.length, 0);
-  if (fetchedBytes === 0 || isBrokerClientId(clientId)) return { fetchedBytes };
+  if (isBrokerClientId(clientId)) return { fetchedBytes };
+  const isReadCommitted = request['isolationLevel'] === READ_COMMITTED;
+  if (fetchedBytes === 0) {
+    const { topics: named } = request as RequestData<typeof Fetch>;
+    const requested =
+      sessions.listPartitions(sessionId) ??
+      named.flatMap((topic) => topic.partitions.map((each) => ({ ...topic, ...each })));
+    const offsets = requested
+      .slice(0, POSITIONS_MAX)
+      .map(({ topic, topicId, partition, fetchOffset: offset }) => ({
+        topic: findTopicName({ topic, topicId }, topics) ?? '',
+        partition,
+        offset,
+      }));
+    return { fetchedBytes, positions: { isReadCommitted, offsets } };
+  }
   const ranges = fetched.slice(0, PARTITIONS_MAX).map(({ topic, partition, records }) => ({
     topic: findTopicName(topic, topics) ?? '',
     partition,
     ...findOffsetRange(records),
   }));
-  return { fetchedBytes, fetched: { isReadCommitted: request['isolationLevel'] === READ_COMMITTED, ranges } };
+  return { fetchedBytes, fetched: { isReadCommitted, ranges } };
 }
 
 /** Returns the offsets of the complete batches, up to the first one that is corrupt or in a legacy format. */
@@ -166,16 +190,23 @@ function listLatestOffsets({ request, response }: CompletedExchange) {
     );
 }
 
+function describeUnknownTopics({ request, response }: CompletedExchange): Result {
+  const { topics = [] } = response as Partial<ResponseData<typeof Metadata>>;
+  const unknownTopics = topics
+    .flatMap(({ name, errorCode }) => (errorCode === ERRORS.UNKNOWN_TOPIC_OR_PARTITION.code && name) || [])
+    .slice(0, PARTITIONS_MAX);
+  return unknownTopics.length === 0 || request['allowAutoTopicCreation'] ? {} : { unknownTopics };
+}
+
 function describeResult(
   exchange: CompletedExchange,
   topics: TopicNameResolver,
-): Pick<
-  EventPayload<'frame.exchanged'>,
-  'assigned' | 'fetchedBytes' | 'fetched' | 'latestOffsets' | 'coordinatorId'
-> {
+  sessions: FetchSessionCache,
+): Result {
   const { api, version, response } = exchange;
   if (response === null) return {};
-  if (api.key === Fetch.key) return describeFetch(exchange, topics);
+  if (api.key === Fetch.key) return describeFetch(exchange, topics, sessions);
+  if (api.key === Metadata.key) return describeUnknownTopics(exchange);
   if (api.key === ListOffsets.key) return { latestOffsets: listLatestOffsets(exchange) };
   if (api.key === FindCoordinator.key) {
     const { coordinators, nodeId } = response as Partial<ResponseData<typeof FindCoordinator>>;

@@ -80,6 +80,12 @@ export class FetchSessionCache {
     return this.#sessions.size;
   }
 
+  /** Returns the partitions of a session, which its incremental requests omit. */
+  listPartitions(sessionId: number): readonly PartitionFetch[] | undefined {
+    const session = this.#sessions.get(sessionId);
+    return session && [...session.partitions.values()];
+  }
+
   /** Returns the fetch context for a request, or a session error. */
   newContext(request: FetchSessionRequest): FetchContext | { readonly error: FetchSessionError } {
     const { sessionId, sessionEpoch } = request;

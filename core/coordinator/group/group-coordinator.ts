@@ -14,8 +14,8 @@ import {
   CoordinatorRuntime,
   type ErrorResponseBuilder,
 } from '../runtime/coordinator-runtime.ts';
-import type { PendingTimeout } from '../runtime/coordinator-timer.ts';
 import { joinErrorResponse } from './classic/classic-group.ts';
+import type { MemberTimeout } from './classic/classic-rebalance.ts';
 import { syncErrorResponse } from './classic/classic-rebalance.ts';
 import { heartbeatGroup, joinGroup, leaveGroup, syncGroup } from './classic-request-routing.ts';
 import { processConsumerHeartbeat } from './consumer/consumer-heartbeat.ts';
@@ -167,8 +167,8 @@ export class GroupCoordinator {
     return this.#runtime.read(this.partitionFor(groupId), operation);
   }
 
-  /** Returns a member's session timeout, if it is running. */
-  findSession(groupId: string, memberId: string): PendingTimeout | undefined {
+  /** Returns the timeout that removes a member if it sends nothing more. */
+  findSession(groupId: string, memberId: string): MemberTimeout | undefined {
     const outcome = this.#read(groupId, (shard) => shard.findSession(groupId, memberId));
     return outcome.error === 'NONE' ? outcome.response : undefined;
   }

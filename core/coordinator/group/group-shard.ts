@@ -9,11 +9,15 @@ import type {
   ReplayContext,
   TransactionEnd,
 } from '../runtime/coordinator-shard.ts';
-import type { CoordinatorTimer, PendingTimeout } from '../runtime/coordinator-timer.ts';
+import type { CoordinatorTimer } from '../runtime/coordinator-timer.ts';
 import { ClassicGroup } from './classic/classic-group.ts';
 import { ClassicMember } from './classic/classic-member.ts';
 import { ClassicMembership } from './classic/classic-membership.ts';
-import { type ClassicGroupConfig, ClassicRebalance } from './classic/classic-rebalance.ts';
+import {
+  type ClassicGroupConfig,
+  ClassicRebalance,
+  type MemberTimeout,
+} from './classic/classic-rebalance.ts';
 import type { ConsumerContext, ConsumerGroupConfig } from './consumer/consumer-context.ts';
 import type { ConsumerGroup } from './consumer/consumer-group.ts';
 import { fenceOnTimeout } from './consumer/consumer-leave.ts';
@@ -163,8 +167,8 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
       this.#rebalance.refreshSession(group, member);
   }
 
-  /** Returns a member's session timeout, if it is running. */
-  findSession(groupId: string, memberId: string): PendingTimeout | undefined {
+  /** Returns the timeout that removes a member if it sends nothing more. */
+  findSession(groupId: string, memberId: string): MemberTimeout | undefined {
     const group = this.groups.get(groupId);
     return group?.type === 'classic'
       ? this.#rebalance.findSession(group, memberId)

@@ -213,9 +213,14 @@ export class ExternalClients {
     const known = this.find(id);
     if (known !== undefined || !isExternalProcess(id) || this.#clients.findInstance(id)) return known;
     // Beside the instances of a client.id, its other requests are their bootstrap or their fetches, and get no card.
+    // The exception is a librdkafka consumer, which joins no group while its topics are missing. Other consumers join, and have a card.
+    const isUnjoined = event.type === 'frame.exchanged' && event.data.unknownTopics;
+    const owns = (each: ExternalClient) =>
+      each.clientId === clientId &&
+      (!isUnjoined || (each.role === 'consumer' && each.isConnected && each.topics.length === 0));
     const isListed = isExternalInstance(id)
       ? ROLE_BY_API.has(api)
-      : api === 'Produce' || !this.list().some((each) => each.clientId === clientId);
+      : api === 'Produce' || !this.list().some(owns);
     return isListed ? this.#create(event.seq, id, clientId) : undefined;
   }
 

@@ -1,7 +1,7 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { isExternalInstance, isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { GroupState, PartitionOffset, SilentMember } from '#core/events/cluster-fields.ts';
+import type { GroupState, SilentMember } from '#core/events/cluster-fields.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { AddEntry, Rebalance } from '../entry.ts';
 import { type Seq, type Stamp, TimelineMap } from '../timeline.ts';
@@ -17,7 +17,7 @@ export function isSettled({ state }: Pick<GroupState, 'state'>): boolean {
   return state === 'Stable' || state === 'Empty';
 }
 
-/** Follows the generation of each group, how its members and their partitions change, and where consumers start to read. */
+/** Follows the generation of each group, and how its members and their partitions change. */
 export class Rebalances {
   /** By group ID. Recorded only for embedded brokers. */
   readonly generations = new TimelineMap<string, number>();
@@ -25,8 +25,6 @@ export class Rebalances {
   readonly latest = new TimelineMap<string, Rebalance>();
   /** By group ID. Recorded only for embedded brokers. */
   readonly silent = new TimelineMap<string, readonly SilentMember[]>();
-  /** The offsets at which external consumers skipped the existing records, by process ID. */
-  readonly startsAtEnd = new TimelineMap<string, readonly PartitionOffset[]>();
   readonly #settled = new Map<string, Members>();
   /** The latest description of each group that is rebalancing. */
   readonly #unsettled = new Map<string, Members>();
@@ -61,14 +59,10 @@ export class Rebalances {
       this.#reportDelay(event, data.groupId);
     } else if (type === 'group.described') this.#onDescribed(event);
     else if (type === 'frame.exchanged') this.#reportReturn(event, data.memberId);
-    else if (type === 'client.startedAtEnd') this.startsAtEnd.set(data.process, seq, data.offsets);
-    else if (type === 'topic.deleted')
-      for (const [id, offsets] of this.startsAtEnd.entries())
-        if (offsets.some(({ topic }) => topic === data.topic)) this.startsAtEnd.set(id, seq, undefined);
   }
 
   trim(firstSeq: Seq): void {
-    for (const map of [this.generations, this.latest, this.silent, this.startsAtEnd]) map.trim(firstSeq);
+    for (const map of [this.generations, this.latest, this.silent]) map.trim(firstSeq);
   }
 
   #onDescribed(event: LabEvent<'group.described'>): void {

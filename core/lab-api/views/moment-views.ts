@@ -25,7 +25,7 @@ export type MomentName = (typeof MOMENT_NAMES)[number];
 export const CONDITION_NAMES = [
   ...['brokerDown', 'noLeader', 'underMinIsr', 'brokerPaused', 'replicationHeld', 'markerHeld'],
   ...['held', 'overtaken', 'blocked', 'brokerAbsent'],
-  ...['silentMember', 'surplusMember', 'startedAtEnd'],
+  ...['silentMember', 'surplusMember', 'startedAtEnd', 'missingTopic'],
 ] as const;
 
 /** The recorded values that fill the placeholders of a message. */

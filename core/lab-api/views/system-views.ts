@@ -10,11 +10,24 @@ export type { SystemNode };
 /** The maximum number of lanes drawn for a topic, unless a step concerns more of the topic's partitions. */
 export const TOPIC_LANES_MAX = 4;
 
-/** A condition of one consumer. `expiresAtMs` is the time (epoch ms) at which a session timeout ends it. */
+/** The reasons of a consumer that are also conditions of the headline. The others are part of a consumer's usual work, or unknown. */
+const WAIT_CONDITIONS = ['silentMember', 'surplusMember', 'startedAtEnd', 'missingTopic'] as const;
+
+/** The reason why a consumer receives nothing. */
 export type ConsumerWait = Pick<Condition, 'values'> & {
-  readonly name: Extract<Condition['name'], 'silentMember' | 'surplusMember' | 'startedAtEnd'>;
+  readonly name:
+    | (typeof WAIT_CONDITIONS)[number]
+    | ('joining' | 'noPartition' | 'offline' | 'blocked' | 'pendingOffsets' | 'caughtUp' | 'unknown');
+  /** The time (epoch ms) at which a timeout ends it. */
   readonly expiresAtMs?: number;
+  /** Set if the reason also holds between the records of a busy consumer. It changes whenever the consumer receives some. */
+  readonly progress?: number;
 };
+
+/** Returns true if a consumer's reason is also a condition of the headline. */
+export function isCondition(wait: ConsumerWait | undefined): wait is ConsumerWait & Condition {
+  return WAIT_CONDITIONS.some((name) => name === wait?.name);
+}
 
 /** A lab process or an external client. */
 export type SystemClient = ClientSummary & {
@@ -32,9 +45,9 @@ export type SystemClient = ClientSummary & {
   readonly topics: readonly string[];
   /** A restarted lab process's previous instance, if its epoch is fenced and the transactional ID has had no transaction since the restart. */
   readonly earlier?: ClientSummary | undefined;
-  /** Why it receives no records, or none from some partitions. The texts are `client.wait.<name>`. */
+  /** Why a running consumer receives no records, or none from some partitions. The texts are `client.wait.<name>`. */
   readonly wait?: ConsumerWait | undefined;
-  /** The end (epoch ms) of its session, while its group has it as a member although its heartbeats have stopped. */
+  /** The time (epoch ms) at which its group removes it, while it is a member although its heartbeats have stopped. */
   readonly expiresAtMs?: number | undefined;
   /** Null for an external client. */
   readonly settings: ProducerSettings | null;

@@ -18,16 +18,18 @@ export function findSilentMembers(
   let dueMs = Infinity;
   for (const member of members) {
     const { memberId } = member;
-    const session = cluster.control?.findSession(groupId, memberId);
+    const timeout = cluster.control?.findSession(groupId, memberId);
     // A timeout of 0 is being skipped.
-    if (!session?.timeoutMs) continue;
-    const { timeoutMs, expiresAtMs } = session;
-    const graceMs = getGraceMs(history, history.externalClients.findMember(member), timeoutMs);
-    const silentFromMs = expiresAtMs - timeoutMs + graceMs;
+    if (!timeout?.timeoutMs) continue;
+    const { timeoutMs, expiresAtMs, isRebalanceTimeout, session = timeout } = timeout;
+    const graceMs = getGraceMs(history, history.externalClients.findMember(member), session.timeoutMs);
+    // The next session of a member that awaits a response begins in the future.
+    const silentFromMs = graceMs === 0 ? 0 : session.expiresAtMs - session.timeoutMs + graceMs;
     const isUnchanged = history.rebalances.silent
       .get(groupId)
-      ?.some((each) => each.memberId === memberId && each.expiresAtMs === expiresAtMs);
-    if (isUnchanged || silentFromMs <= clock.nowMs()) silent.push({ memberId, timeoutMs, expiresAtMs });
+      ?.some((each) => each.memberId === memberId && each.expiresAtMs === session.expiresAtMs);
+    if (isUnchanged || silentFromMs <= clock.nowMs())
+      silent.push({ memberId, timeoutMs, expiresAtMs, ...(isRebalanceTimeout && { isRebalanceTimeout }) });
     else dueMs = Math.min(dueMs, silentFromMs);
   }
   return { members: silent, dueMs };

@@ -165,8 +165,11 @@ export interface BrokerControl {
    * @throws {LabError} NOT_ABORTED if the coordinator cannot write its decision.
    */
   skipToTimeout(transactionalId: string): void;
-  /** Returns a group member's session timeout, or undefined unless both it and its coordinator are running. */
-  findSession(groupId: string, memberId: string): Omit<SilentMember, 'memberId'> | undefined;
+  /** Returns the timeout that removes a group member if it sends nothing more. Undefined unless its coordinator is running. */
+  findSession(
+    groupId: string,
+    memberId: string,
+  ): (Omit<SilentMember, 'memberId'> & { readonly session?: Omit<SilentMember, 'memberId'> }) | undefined;
   /** Lets a group member's session timeout elapse now. The member is removed asynchronously. */
   skipToSessionTimeout(groupId: string, memberId: string): void;
   /**

@@ -39,7 +39,7 @@ export interface NameScope extends AllowedNames {
 /** The fields that hold a name, a list of names, or a list of objects with a `name`. */
 const FIELDS: readonly (readonly [NameKind, readonly string[]])[] = [
   ['topic', ['topic', 'topics', 'topicName', 'topicNames', 'subscribedTopicNames']],
-  ['topic', ['writtenTopics', 'firstTopic', 'secondTopic']],
+  ['topic', ['writtenTopics', 'firstTopic', 'secondTopic', 'unknownTopics']],
   ['topic', ['sourceTopics', 'stateChangelogTopics', 'repartitionSinkTopics', 'repartitionSourceTopics']],
   ['topic', ['topicData', 'topicResults', 'v3AndBelowTopics', 'resultsByTopicV3AndBelow']],
   ['group', ['group', 'groups', 'groupId', 'groupIds', 'groupsNames']],

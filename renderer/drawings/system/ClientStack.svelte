@@ -7,7 +7,7 @@
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import type { FigureProgram } from '#core/lab-api/views/story-views.ts';
-  import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
+  import { isCondition, type SystemClient, type SystemView } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
   import { useLayers } from '../figure-layers.ts';
@@ -21,11 +21,12 @@
   import ClientCard from './ClientCard.svelte';
   import { foldToFit } from './card-folding.svelte.ts';
   import { findLateEnd } from './cause-labels.ts';
-  import { formatClientName, isFencedAfterEnd } from './client-labels.ts';
+  import { countSeconds, formatClientName, isFencedAfterEnd } from './client-labels.ts';
   import { qualifyGuarantee } from './guarantee.ts';
   import { describeMessage, findLastSent, getMessageColour, isRoutine } from './message-labels.ts';
   import ReceivedRecords from './ReceivedRecords.svelte';
   import { type CardSize, listFolded, listFrames, sizeCards } from './system-focus.ts';
+  import WaitReason from './WaitReason.svelte';
 
   interface Props {
     readonly view: SystemView;
@@ -194,10 +195,6 @@
     return last && member && (member.committedOffset ?? 0) > last.offset;
   }
 
-  function countSeconds(expiresAtMs: number | undefined): number {
-    return expiresAtMs === undefined ? 0 : Math.max(1, Math.ceil((expiresAtMs - nowMs) / 1000));
-  }
-
   /** A lane names the error of a rejected write, but a coordinator's error has no other place. */
   function findFailure({ id }: SystemClient) {
     const latest = findLastSent(view, id);
@@ -293,13 +290,16 @@
         {@render fenced?.(client)}
       {/if}
       <!-- Below the buttons, which a new row would otherwise move. -->
-      {#if client.wait}
-        {const { name, values, expiresAtMs } = $derived(client.wait)}
-        <p class="wait">{t(`client.wait.${name}`, { ...values, seconds: countSeconds(expiresAtMs) })}</p>
-      {:else if client.expiresAtMs}
-        <p class="detail" role="timer">{t('client.silent', { seconds: countSeconds(client.expiresAtMs) })}</p>
+      {#if client.expiresAtMs}
+        <p class="detail" role="timer">
+          {t('client.silent', { seconds: countSeconds(client.expiresAtMs, nowMs) })}
+        </p>
       {/if}
       {@render (showsGroup ? received : input)(client)}
+      <!-- A slide has its own text for a consumer's usual work. -->
+      {#if client.wait && (onSelect || isCondition(client.wait))}
+        <WaitReason wait={client.wait} {nowMs} />
+      {/if}
       <CauseNote {view} node="client:{client.id}" />
       {#if failure}
         <p class="failure" style:color="var(--{getMessageColour(failure)})">{describeMessage(failure, t)}</p>
@@ -407,10 +407,6 @@
     column-gap: 0.24em;
     color: var(--text-3);
   }
-  .wait {
-    color: var(--status-open);
-  }
-  .wait,
   .failure {
     font-weight: var(--fw-strong);
     overflow-wrap: anywhere;

@@ -85,3 +85,8 @@ export function formatEpochComparison(client: ClientSummary, t: Translate): stri
 export function formatRiseReason({ cause, processId }: EpochRise, t: Translate): string {
   return t(`system.rise.${cause}`, { client: toProcessLabel(processId) ?? '?' });
 }
+
+/** Returns the seconds that a countdown shows. It stays at 1 until the lab has reported the timeout. */
+export function countSeconds(expiresAtMs: number, nowMs: number): number {
+  return Math.max(1, Math.ceil((expiresAtMs - nowMs) / 1000));
+}

@@ -88,13 +88,24 @@ export const systemEn = {
   'client.assignment.notMember': 'not in the group',
   'client.assignment.unknown': 'assignment unknown',
   'client.assignment.commitsFor': 'commits the offsets of {client}',
-  'client.silent': 'Still a member. Its session times out in {seconds, number} s.',
+  'client.silent': 'Still a member. The group removes it in {seconds, number} s.',
   'client.wait.silentMember':
-    'Waits {partition, select, none {for} other {to take over {partition} from}} {member}, whose session times out in {seconds, number} s.',
+    'Waits {partition, select, none {for} other {to take over {partition} from}} {member}, which the group removes in {seconds, number} s.',
   'client.wait.surplusMember':
     'Receives nothing: {members, number} members share {count, plural, one {# partition} other {# partitions}}.',
   'client.wait.startedAtEnd':
     'Started at the end, at offset {offset} of {partition}. Receives only new records.',
+  'client.wait.missingTopic': 'The topic {topic} does not exist.',
+  'client.wait.joining': 'Joining the group…',
+  'client.wait.noPartition': 'Receives nothing, because no partition is assigned to it.',
+  'client.wait.offline': 'Waits for a running leader of {partition}.',
+  'client.wait.blocked':
+    'Waits at offset {offset} of {partition} for the transaction of {owner}. {next, select, commit {Commit it} resume {Resume {owner} and commit it} restart {Restart {owner} to abort it} other {Wait for its marker}}{needsRecord, select, true {, then commit a new record} other {}}.',
+  'client.wait.pendingOffsets':
+    'Waits for its offset in {partition}, which the open transaction of {owner} has sent.',
+  'client.wait.caughtUp':
+    'Nothing is left to read in {count, plural, one {{partition}} other {its # partitions}}.{markers, plural, =0 {} one { The lag of # is only a marker.} other { The lag of # is only markers.}}',
+  'client.wait.unknown': 'Receives nothing. The reason is unknown.',
   'client.noTransactions': 'No transactions',
   'client.read': 'Read from {topic}:',
   'client.readAgain': 'Read again from {topic}:',

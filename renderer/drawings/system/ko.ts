@@ -89,12 +89,23 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'client.assignment.notMember': '그룹에 없음',
   'client.assignment.unknown': '할당 알 수 없음',
   'client.assignment.commitsFor': '{client}의 오프셋을 커밋',
-  'client.silent': '아직 그룹의 멤버입니다. {seconds, number}초 뒤에 세션이 만료됩니다.',
+  'client.silent': '아직 그룹의 멤버입니다. {seconds, number}초 뒤에 그룹에서 제외됩니다.',
   'client.wait.silentMember':
-    '{partition, select, none {} other {{partition} 파티션을 가진 }}{member}의 세션 만료를 기다립니다. {seconds, number}초 남았습니다.',
+    '{partition, select, none {} other {{partition} 파티션을 가진 }}{member} 멤버가 그룹에서 제외되기를 기다립니다. {seconds, number}초 남았습니다.',
   'client.wait.surplusMember':
     '멤버는 {members, number}개인데 파티션은 {count, number}개뿐이라 받는 레코드가 없습니다.',
   'client.wait.startedAtEnd': '{partition}의 끝(오프셋 {offset})에서 시작해 새 레코드만 받습니다.',
+  'client.wait.missingTopic': '{topic} 토픽이 없습니다.',
+  'client.wait.joining': '그룹에 참여하는 중…',
+  'client.wait.noPartition': '할당된 파티션이 없어 받는 레코드가 없습니다.',
+  'client.wait.offline': '{partition}의 리더가 동작하기를 기다립니다.',
+  'client.wait.blocked':
+    '{partition}의 오프셋 {offset}에서 {owner}의 트랜잭션이 끝나기를 기다립니다. {next, select, commit {그 트랜잭션을 커밋하세요.} resume {{owner:을/를} 재개하고 커밋하세요.} restart {{owner:을/를} 재시작해 트랜잭션을 중단하세요.} other {마커가 기록되기를 기다리세요.}}{needsRecord, select, true { 그런 다음 새 레코드를 보내고 커밋하세요.} other {}}',
+  'client.wait.pendingOffsets':
+    '{owner}의 열린 트랜잭션이 보낸 {partition}의 오프셋이 확정되기를 기다립니다.',
+  'client.wait.caughtUp':
+    '{count, plural, =1 {{partition}} other {파티션 #개}}에 더 읽을 레코드가 없습니다.{markers, plural, =0 {} other { 랙으로 표시된 오프셋 #개는 마커입니다.}}',
+  'client.wait.unknown': '받는 레코드가 없습니다. 원인은 알 수 없습니다.',
   'client.noTransactions': '트랜잭션 사용 안 함',
   'client.read': '{topic}에서 읽음:',
   'client.readAgain': '{topic}에서 다시 읽음:',

@@ -1,6 +1,7 @@
 /** Derives what a system view shows in detail from the selected client. */
 import { groupBy } from '#core/base/group-by.ts';
 import {
+  isCondition,
   listClientOutputs,
   type SystemClient,
   type SystemNode,
@@ -78,7 +79,7 @@ export function listFolded(view: SystemView, selected: SystemClient | undefined)
 
 /**
  * Returns the least size of each card that never folds to a line, by process ID: the selected one, its other instances or group members,
- * the consumers of its output, and any of those that wait or are waited for.
+ * the consumers of its output, any of those that wait or are waited for, and the consumers whose topic is missing.
  */
 export function sizeCards(
   { clients }: SystemView,
@@ -93,11 +94,14 @@ export function sizeCards(
       role === 'consumer' &&
       listClientOutputs(selected).some((topic) => topics.includes(topic)),
   );
-  const stalled = [...peers, ...consumers].filter(({ wait, expiresAtMs }) => wait ?? expiresAtMs);
+  const stalled = [...peers, ...consumers].filter(
+    ({ wait, expiresAtMs }) => isCondition(wait) || expiresAtMs,
+  );
   const summarised = [
     ...peers.slice(-SUMMARIES_MAX),
     ...consumers.slice(0, SUMMARIES_MAX),
     ...stalled.slice(-SUMMARIES_MAX),
+    ...others.filter(({ wait }) => wait?.name === 'missingTopic').slice(-SUMMARIES_MAX),
   ];
   return new Map([...summarised.map(({ id }): [string, CardSize] => [id, 'summary']), [selected.id, 'open']]);
 }

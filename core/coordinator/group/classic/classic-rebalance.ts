@@ -220,11 +220,33 @@ export class ClassicRebalance {
     });
   }
 
-  /** Returns a member's session timeout, or undefined while a pending request keeps the member alive. */
-  findSession(group: ClassicGroup, memberId: string): PendingTimeout | undefined {
+  /**
+   * Returns the timeout that removes a member if it sends nothing more. A rebalance removes a member that is late, unless that is a
+   * static one in the join phase. A member that outlasts a phase gets a new session at its end.
+   */
+  findSession(group: ClassicGroup, memberId: string): MemberTimeout | undefined {
     const member = group.members.get(memberId);
-    if (member === undefined || member.isAwaitingJoin || member.syncCallback !== undefined) return undefined;
-    return this.#timers.find(memberTimerKey(group, memberId));
+    if (member === undefined) return undefined;
+    const findOwn = (each: ClassicMember) =>
+      each.isAwaitingJoin || each.syncCallback
+        ? undefined
+        : this.#timers.find(memberTimerKey(group, each.memberId));
+    const join = this.#timers.find(joinTimerKey(group));
+    const phase = join ?? this.#timers.find(syncTimerKey(group));
+    const session = findOwn(member);
+    const isLate = join !== undefined || group.pendingSyncMembers.has(memberId);
+    if (phase === undefined || (session && (!isLate || session.expiresAtMs <= phase.expiresAtMs)))
+      return session;
+    if (session && !(join && member.isStatic)) return { ...phase, session, isRebalanceTimeout: true };
+    const ends = [...group.members.values()].flatMap((each) => findOwn(each)?.expiresAtMs ?? []);
+    const phaseEndMs = Math.min(phase.expiresAtMs, ends.length > 0 ? Math.max(...ends) : Infinity);
+    const timeoutMs = Math.min(member.sessionTimeoutMs, group.rebalanceTimeoutMs);
+    return {
+      timeoutMs,
+      expiresAtMs: phaseEndMs + timeoutMs,
+      session: session ?? { timeoutMs, expiresAtMs: phaseEndMs + timeoutMs },
+      isRebalanceTimeout: timeoutMs < member.sessionTimeoutMs,
+    };
   }
 
   cancelMemberTimer(group: ClassicGroup, memberId: string): void {
@@ -247,6 +269,13 @@ export class ClassicRebalance {
     this.#timers.cancel(joinTimerKey(group));
     this.#timers.cancel(syncTimerKey(group));
   }
+}
+
+/** The timeout that removes a member if it sends nothing more. */
+export interface MemberTimeout extends PendingTimeout {
+  /** Its present or next session, if that can differ. */
+  readonly session?: PendingTimeout;
+  readonly isRebalanceTimeout?: boolean;
 }
 
 /** Returns true if a pending request keeps the member alive. New members remain subject to their join timeout. */

@@ -1,36 +1,199 @@
-/** Finds why consumers receive no records. Their cards and the headline's condition both show these reasons. */
+/** Finds the one reason why each consumer receives no records. Its card shows the reason, and the headline's condition the unusual ones. */
 
-import { partitionName } from '#core/base/topic-partition.ts';
-import type { GroupState } from '#core/events/cluster-fields.ts';
+import { findLsoBlocker } from '#core/base/lso-blocker.ts';
+import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { GroupState, PartitionState } from '#core/events/cluster-fields.ts';
+import { findOffset, NO_READING, type Reading } from '#core/history/handlers/readings.ts';
+import { isSettled } from '#core/history/handlers/rebalances.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ConsumerWait } from '#core/lab-api/views/system-views.ts';
 import { isAlive, isPaused, type Position } from './change.ts';
 
 /** A reason, and the topic that it concerns. */
-type Found = { readonly wait: ConsumerWait; readonly topic: string | undefined };
+type Found = { readonly wait: ConsumerWait; readonly topic?: string | undefined };
 
-/** Returns the first reason of each running consumer that has one, with the process ID of its card. */
+/** The same facts about a lab process, which reports them, and an external client, whose requests show them. */
+interface Consumer extends Reading {
+  readonly id: string;
+  readonly group: GroupState | undefined;
+  /** The coordinator's entry for it. */
+  readonly member: GroupState['members'][number] | undefined;
+  readonly isJoining: boolean;
+  /** The topics that it is known to want. */
+  readonly topics: readonly string[];
+  readonly partitions: readonly TopicPartition[];
+}
+
+/** A consumer's partition. `position` is undefined if it is unknown. */
+type Log = PartitionState & { readonly topic: string; readonly position: number | undefined };
+
+/** Returns the reason of each running consumer whose heartbeats have not stopped, with the process ID of its card. */
 export function listWaits(position: Position): readonly (Found & { readonly card: string })[] {
   const { history, at } = position;
-  const consumers = [
-    ...history.processes
-      .list(at)
-      .flatMap(({ id, settings: { consumer } }) => (consumer ? { id, groupId: consumer.groupId } : [])),
-    ...history.externalClients
-      .list(at)
-      .filter(({ role, memberId }) => role === 'consumer' || memberId !== null),
-  ];
-  return consumers.flatMap(({ id, groupId }) => {
+  return [...listLabConsumers(position), ...listExternalConsumers(position)].flatMap((consumer) => {
+    const { id, group } = consumer;
     if (!isAlive(position, id) || isPaused(position, id)) return [];
-    const group = history.cluster.groups.get(groupId ?? '', at);
-    const silent = group ? listSilentMembers(position, group) : [];
-    if (silent.some(({ processId }) => processId === id)) return [];
-    const found = (group && findGroupWait(position, id, group, silent)) ?? findStartAtEnd(position, id);
-    return found ? { ...found, card: history.externalClients.findCard(id, at) } : [];
+    if (group && listSilentMembers(position, group).some(({ processId }) => processId === id)) return [];
+    return { ...explain(position, consumer), card: history.externalClients.findCard(id, at) };
   });
 }
 
-/** Returns the members of a group whose heartbeats have stopped, in the order in which their sessions time out. */
+/** Returns the first step that keeps records from a consumer: its topic, its group, its assignment, or its positions. */
+function explain(position: Position, consumer: Consumer): Found {
+  const { history, at } = position;
+  const { group, member, topics, partitions, offsets } = consumer;
+  const [topic] = topics;
+  if (topic && !topics.some((each) => history.cluster.findTopic(each, at)))
+    return { wait: { name: 'missingTopic', values: { topic } }, topic };
+  const awaited = group && findAwaitedMember(position, consumer, group);
+  if (awaited) return awaited;
+  if (consumer.isJoining) return { wait: { name: 'joining', values: {} } };
+  if (partitions.length === 0 && group)
+    return (
+      findSurplus(position, group, member?.subscribedTopicNames ?? []) ?? {
+        wait: { name: 'noPartition', values: {} },
+      }
+    );
+  const logs = partitions.flatMap((partition) => {
+    const state = history.cluster.findPartition(partition, at);
+    return state ? { ...state, topic: partition.topic, position: findOffset(offsets, partition) } : [];
+  });
+  const offline = logs.find(({ leader }) => leader < 0 || isStopped(position, leader));
+  if (offline) return { wait: { name: 'offline', values: { partition: partitionName(offline) } } };
+  const { wait, ...rest } = explainPositions(position, consumer, logs);
+  const progress = offsets.reduce((sum, { offset }) => sum + offset, consumer.unrecordedCount);
+  return { ...rest, wait: wait.name === 'startedAtEnd' ? wait : { ...wait, progress } };
+}
+
+function explainPositions(position: Position, consumer: Consumer, logs: readonly Log[]): Found {
+  const { history, at } = position;
+  const { id, group, isReadCommitted, starts } = consumer;
+  const findGroupOffsets = (log: Log) => group?.partitions.find((each) => isSamePartition(each, log));
+  for (const log of logs) {
+    const [pending] = findGroupOffsets(log)?.pendingOffsets ?? [];
+    if (log.position !== undefined || pending === undefined) continue;
+    const owner = findOwner(position, pending.producerId).name;
+    return { wait: { name: 'pendingOffsets', values: { partition: partitionName(log), owner } } };
+  }
+  const isRead = ({ position: offset, ...log }: Log) =>
+    (offset ?? log.logStartOffset) >=
+      (isReadCommitted && offset !== undefined ? log.lastStableOffset : log.highWatermark) &&
+    (offset ?? 0) <= log.logEndOffset;
+  const [first] = logs;
+  if (first === undefined || !logs.every(isRead)) return { wait: { name: 'unknown', values: {} } };
+  for (const log of isReadCommitted ? logs : []) {
+    const open = findLsoBlocker(log);
+    if (open === undefined) continue;
+    const { name: owner, next } = findOwner(position, open.producerId);
+    const offset = log.position ?? open.firstOffset;
+    const needsRecord = String(next === 'restart' || next === 'abortMarker' || offset > open.firstOffset);
+    return {
+      wait: { name: 'blocked', values: { partition: partitionName(log), offset, owner, next, needsRecord } },
+    };
+  }
+  const start = starts.find((each) =>
+    logs.some((log) => isSamePartition(log, each) && log.position === each.offset),
+  );
+  // A consumer's isolation level is recorded with its first records.
+  if (start && history.externalClients.find(id, at)?.isolation === null)
+    return {
+      wait: { name: 'startedAtEnd', values: { partition: partitionName(start), offset: start.offset } },
+      topic: start.topic,
+    };
+  const lags = logs.map((log) =>
+    countMarkerLag(position, log, findGroupOffsets(log)?.committedOffset ?? log.highWatermark),
+  );
+  const markers = lags.includes(undefined) ? 0 : lags.reduce<number>((sum, lag = 0) => sum + lag, 0);
+  return {
+    wait: { name: 'caughtUp', values: { partition: partitionName(first), count: logs.length, markers } },
+  };
+}
+
+/** Returns a group's lag in a partition if it consists only of markers. */
+function countMarkerLag({ history, at }: Position, log: Log, committedOffset: number): number | undefined {
+  const partition = history.partitions.find(log, at);
+  for (let offset = committedOffset; offset < log.highWatermark; offset++)
+    if (!partition?.findCopy(offset, at)?.append.marker) return undefined;
+  return Math.max(0, log.highWatermark - committedOffset);
+}
+
+/** Returns the name of an open transaction's producer, and the step that ends the transaction. */
+function findOwner(position: Position, producerId: number) {
+  const { history, at } = position;
+  const transactionalId = history.producerIds.findTransactionalId(producerId);
+  const { state, producerEpoch = -1 } = history.cluster.transactionalIds.get(transactionalId ?? '', at) ?? {};
+  const { processId = history.producerIds.findOwner(producerId, producerEpoch, at), epochSeq } =
+    history.transactions.findLatest(transactionalId ?? '', at) ?? {};
+  const name = toProcessLabel(processId) || (transactionalId ?? `PID ${producerId}`);
+  if (state !== 'Ongoing') return { name, next: state === 'PrepareCommit' ? 'commitMarker' : 'abortMarker' };
+  if (!isAlive(position, processId, epochSeq)) return { name, next: 'restart' };
+  return { name, next: isPaused(position, processId) ? 'resume' : 'commit' };
+}
+
+/** A single broker has no node ID in the history. */
+function isStopped({ history: { brokers }, at }: Position, nodeId: number): boolean {
+  return (brokers.states.get(nodeId, at) ?? brokers.states.get(undefined, at) ?? 'running') !== 'running';
+}
+
+function listLabConsumers(position: Position): Consumer[] {
+  return position.history.processes
+    .list(position.at)
+    .flatMap(({ id, settings: { consumer }, member: status }) => {
+      if (consumer === undefined) return [];
+      const { topic, groupId, isolation } = consumer;
+      const assignment = status?.assignment ?? [];
+      const { isRebalancing, ...membership } = findMembership(position, id, groupId);
+      return {
+        ...NO_READING,
+        ...membership,
+        isJoining: !status?.hasJoined || isRebalancing,
+        topics: [topic],
+        partitions: assignment.map(({ partition }) => ({ topic, partition })),
+        isReadCommitted: isolation === 'read_committed',
+        offsets: assignment.flatMap(({ partition, position: offset }) =>
+          offset === null ? [] : { topic, partition, offset },
+        ),
+      };
+    });
+}
+
+function listExternalConsumers(position: Position): Consumer[] {
+  const { history, at } = position;
+  return history.externalClients.list(at).flatMap(({ id, role, groupId, memberId, topics: used }) => {
+    const reading = history.readings.byProcess.get(id, at) ?? NO_READING;
+    const missing = reading.unknownTopics.filter((topic) => !history.cluster.findTopic(topic, at));
+    if (role !== 'consumer' && memberId === null && (role !== null || missing.length === 0)) return [];
+    const { isRebalancing, ...membership } = findMembership(position, id, groupId);
+    const { member } = membership;
+    // A consumer that calls assign() has no member ID. Nor has a static member until it has joined, but that has no topics either.
+    const partitions = member?.assignment ?? (memberId === null ? reading.offsets : []);
+    const topics = [...partitions.map(({ topic }) => topic), ...(member?.subscribedTopicNames ?? [])];
+    const awaitsPartitions = partitions.length === 0 && Boolean(member?.targetAssignment?.length);
+    const isJoining = member ? isRebalancing || awaitsPartitions : groupId !== null && used.length === 0;
+    const group = member || memberId !== null || isJoining ? membership.group : undefined;
+    return {
+      ...reading,
+      ...membership,
+      group,
+      isJoining,
+      partitions,
+      topics: topics.length > 0 ? topics : missing,
+    };
+  });
+}
+
+function findMembership({ history, at }: Position, id: string, groupId: string | null) {
+  const group = history.cluster.groups.get(groupId ?? '', at);
+  const member = group?.members.find((each) => history.externalClients.findMember(each, at) === id);
+  return { id, group, member, isRebalancing: group !== undefined && holdsMembers(group) };
+}
+
+/** Only the classic protocol makes a rebalance wait for every member. */
+function holdsMembers(group: GroupState): boolean {
+  return group.type === 'classic' && !isSettled(group);
+}
+
+/** Returns the members of a group whose heartbeats have stopped, in the order in which it removes them. */
 export function listSilentMembers({ history, at }: Position, { groupId, members }: GroupState) {
   return (history.rebalances.silent.get(groupId, at) ?? [])
     .flatMap((session) => {
@@ -42,44 +205,39 @@ export function listSilentMembers({ history, at }: Position, { groupId, members 
     .sort((a, b) => a.expiresAtMs - b.expiresAtMs);
 }
 
-function findGroupWait(
+/** Returns the wait for the last silent member that delays a consumer's rebalance, or has partitions that it can take over. */
+function findAwaitedMember(
   position: Position,
-  id: string,
+  { member: own, isJoining }: Consumer,
   group: GroupState,
-  silent: ReturnType<typeof listSilentMembers>,
 ): Found | undefined {
-  const { history, at } = position;
-  const { groupId, type, state, members } = group;
-  const own = members.find((member) => history.externalClients.findMember(member, at) === id);
-  // Only the classic protocol makes a rebalance wait for every member.
-  const isHeld = type === 'classic' && state !== 'Stable';
-  // A static member learns its member ID only when it has joined. Until then it has no topics, unlike a consumer that calls assign().
-  if (own === undefined && !(isHeld && history.externalClients.find(id, at)?.topics.length === 0))
-    return undefined;
+  const { groupId, type } = group;
+  const isHeld = holdsMembers(group) && isJoining;
   const ownTopics = own?.assignment?.map(({ topic }) => topic) ?? [];
   const subscribed = own?.subscribedTopicNames ?? [];
-  const canTakeOver = ({ assignment, processId }: (typeof silent)[number]) => {
+  const awaited = listSilentMembers(position, group).findLast(({ assignment, processId }) => {
+    if (isHeld) return true;
     const isOwned = (topic: string) => assignment?.some((each) => each.topic === topic);
     // A member that has partitions waits only for those of its own topics, and only if their owner has stopped.
     if (ownTopics.length > 0)
       return (!isAlive(position, processId) || isPaused(position, processId)) && ownTopics.some(isOwned);
     if (own?.targetAssignment?.length) return own.targetAssignment.some(({ topic }) => isOwned(topic));
     return subscribed.some(isOwned);
-  };
-  const awaited = silent.findLast((member) => isHeld || canTakeOver(member));
-  if (awaited === undefined) return state === 'Stable' ? findSurplus(position, group, subscribed) : undefined;
-  const { processId, card, instanceId, assignment, timeoutMs, expiresAtMs } = awaited;
+  });
+  if (awaited === undefined) return undefined;
+  const { processId, card, instanceId, assignment, timeoutMs, expiresAtMs, isRebalanceTimeout } = awaited;
   const owned =
     assignment?.find(({ topic }) => ownTopics.includes(topic) || subscribed.includes(topic)) ??
     assignment?.[0];
   const isGone = !isAlive(position, processId);
   // A static member does not leave when it closes. Under KIP-848, it cannot return before its session has ended.
   const advice = instanceId === null ? 'close' : type === 'classic' ? 'restart' : 'none';
+  const sessionSetting = type === 'classic' ? 'session.timeout.ms' : 'group.consumer.session.timeout.ms';
   const values = {
     groupId,
     member: toProcessLabel(card),
     partition: owned && !isHeld ? partitionName(owned) : 'none',
-    setting: type === 'classic' ? 'session.timeout.ms' : 'group.consumer.session.timeout.ms',
+    setting: isRebalanceTimeout ? 'max.poll.interval.ms' : sessionSetting,
     timeoutMs: String(timeoutMs),
     isGone: String(isGone),
     advice: isGone ? advice : 'none',
@@ -111,16 +269,4 @@ function findSurplus(
     wait: { name: 'surplusMember', values: { groupId, topic, count, members: members.length } },
     topic,
   };
-}
-
-function findStartAtEnd({ history, at }: Position, id: string): Found | undefined {
-  const starts = history.rebalances.startsAtEnd.get(id, at) ?? [];
-  const [first] = starts;
-  // A consumer's isolation level is recorded with its first records. Under load, their fetch may only have been counted.
-  const hasNewRecords =
-    history.externalClients.find(id, at)?.isolation !== null ||
-    starts.some((start) => (history.cluster.findPartition(start, at)?.lastStableOffset ?? 0) > start.offset);
-  if (first === undefined || hasNewRecords) return undefined;
-  const values = { partition: partitionName(first), offset: first.offset };
-  return { wait: { name: 'startedAtEnd', values }, topic: first.topic };
 }

@@ -12,6 +12,7 @@ import { hasWaitingStep, listHolds } from '#core/history/stepping.ts';
 import { isBy, type Seq } from '#core/history/timeline.ts';
 import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import { type HeadlineView, UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
+import { isCondition } from '#core/lab-api/views/system-views.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { isAlive, isPaused, isUnattended, nameClient } from './change.ts';
 import { listWaits } from './consumer-waits.ts';
@@ -178,10 +179,16 @@ function hidesRecords({ history, at }: Sandbox, state: Sandbox['partitions'][num
 /** Prefers the headline's own client, and then the newest. */
 function findWaitingConsumer(sandbox: Sandbox): Found {
   const topics = listSubjectTopics(sandbox);
-  const waits = listWaits(sandbox).filter(({ topic }) => topic === undefined || sandbox.includesTopic(topic));
+  const waits = listWaits(sandbox).flatMap(({ wait, topic, card }) =>
+    isCondition(wait) && (topic === undefined || sandbox.includesTopic(topic)) ? { wait, topic, card } : [],
+  );
   const found =
     waits.find(({ card }) => card === sandbox.subject?.processId) ??
-    waits.findLast(({ topic }) => topics.length === 0 || topics.includes(topic ?? ''));
+    // A missing topic can be a misspelling of any other.
+    waits.findLast(
+      ({ wait, topic }) =>
+        topics.length === 0 || topics.includes(topic ?? '') || wait.name === 'missingTopic',
+    );
   return (
     found && { name: found.wait.name, values: { ...nameClient(sandbox, found.card), ...found.wait.values } }
   );

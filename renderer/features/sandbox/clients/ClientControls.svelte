@@ -45,9 +45,8 @@
   );
   const hint = $derived.by(() => {
     const found = process && session.lab && findCardHint(process, session.lab, latestCall);
-    // The card itself explains a wait, and counts down every session timeout but a remote cluster's.
-    if (found?.name === 'noHeartbeats') return session.isRemote ? found : undefined;
-    return client.wait && found?.tone === 'note' ? undefined : found;
+    // The card itself counts down every session timeout but a remote cluster's.
+    return found?.name === 'noHeartbeats' && !session.isRemote ? undefined : found;
   });
   let focused: HTMLElement | undefined;
 

@@ -44,10 +44,6 @@ const HINTS = {
     ['unacknowledged', 'note', (it) => it.pendingRecords > 0 && it.call],
     // In automatic mode, a count changes too quickly to read.
     ['pending', 'note', (it) => it.pendingRecords > 0 && (!it.isAutomatic || it.isBrokerDown)],
-    ['brokerDown', 'note', (it) => it.consumption && it.isBrokerDown],
-    ['noTopic', 'note', (it) => it.consumption?.partitions.length === 0],
-    ['joining', 'note', (it) => it.consumption?.hasJoined === false],
-    ['findingOffsets', 'note', (it) => it.assigned?.some(({ position }) => position === null)],
     ['otherVersion', 'note', (it) => it.transactionVersion && it.transactionVersion !== it.versionAtRestart],
     // After Begin, and after a delayed EndTxn has ended the transaction.
     ['begun', 'note', (it) => it.isOnlyBegun && !it.call && !it.isAutomatic && !it.consumption],
@@ -79,7 +75,6 @@ function listFacts(process: ProcessView, { broker, transactionVersion }: Cluster
   return {
     ...process,
     standing: process.heldEpoch?.standing,
-    assigned: process.consumption?.partitions.filter(({ isAssigned }) => isAssigned),
     isAutomatic: transactionsPerSecond > 0 || consumer?.commitMode === 'auto',
     isOnlyBegun: process.clientState?.transaction === 'IN_TRANSACTION' && process.openTransaction === null,
     isBrokerDown: broker.state !== 'running',

@@ -43,10 +43,6 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'hint.queued': '레코드 {queued, number}개가 대기 중인 메시지 뒤에서 차례를 기다립니다.',
   'hint.unacknowledged': '레코드 {count, number}개의 ACK를 아직 받지 못했습니다.',
   'hint.begun': '프로듀서만 트랜잭션을 진행 중입니다. 코디네이터에는 열린 트랜잭션이 없습니다.',
-  'hint.noTopic': '입력 토픽을 만들면 이어서 읽습니다.',
-  'hint.joining': '그룹에 참여하는 중…',
-  'hint.findingOffsets':
-    '그룹의 오프셋을 기다리는 중입니다. 열린 트랜잭션 때문에 오프셋이 확정되지 않았을 수 있습니다.',
   'hint.otherVersion':
     '아직 TV{version}로 동작합니다. 강제 종료한 뒤 재시작하면 TV{selected} 설정이 적용됩니다.',
   'hint.lag': '그룹의 랙: 오프셋 {lag, number}개(마커 포함)',

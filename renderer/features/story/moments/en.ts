@@ -336,11 +336,13 @@ export const momentsEn = {
   'condition.blocked':
     'The {isDecided, select, true {} other {open }}transaction of {client} blocks the LSO. read_committed consumers wait at offset {offset} of {partition}.',
   'condition.silentMember':
-    '{isGone, select, true {{member} stopped without leaving the group} other {No heartbeats arrive from {member}}}, so {client} {partition, select, none {is assigned no partitions} other {cannot take over {partition}}} until {member}’s session times out ({setting} = {timeoutMs}).{advice, select, close { Wait for that. Next time, close the consumer before its program ends.} restart { Wait for that, or restart {member} with the same group.instance.id.} other {}}',
+    '{isGone, select, true {{member} stopped without leaving the group} other {No heartbeats arrive from {member}}}, so {client} {partition, select, none {is assigned no partitions} other {cannot take over {partition}}} until the group removes {member} ({setting} = {timeoutMs}).{advice, select, close { Wait for that. Next time, close the consumer before its program ends.} restart { Wait for that, or restart {member} with the same group.instance.id.} other {}}',
   'condition.surplusMember':
     '{Client} receives nothing, because the group has {members, number} members, {topic} has {count, plural, one {# partition} other {# partitions}}, and each partition goes to one member. Use more partitions or fewer members, or give {client} its own group.id.',
   'condition.startedAtEnd':
-    '{Client} had no committed offset and started at the end of {partition}, as auto.offset.reset=latest does. Send a new record. To read the old ones, use a new group.id with auto.offset.reset=earliest (console consumer: --from-beginning; KafkaJS: fromBeginning: true).',
+    '{Client} had no committed offset and started at the end of {partition}, as auto.offset.reset=latest does. Send a new record there, and commit it if it is in a transaction. To read the old ones, use a new group.id with auto.offset.reset=earliest (console consumer: --from-beginning; KafkaJS: fromBeginning: true).',
+  'condition.missingTopic':
+    '{Client} requested the topic {topic}, which does not exist. Create the topic, or correct its name and restart the consumer.',
   'condition.brokerAbsent':
     '{count, plural, one {Broker {nodeIds} is} other {Brokers {nodeIds} are}} not running. Other replicas in the ISR lead the partitions, and a broker rejoins the ISR once it has caught up.',
 };

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { isCondition } from '#core/lab-api/views/system-views.ts';
 import { startProgramLab } from '../../../../support/lab/external-programs.ts';
 
 type Config = Readonly<Record<string, string>>;
@@ -15,6 +16,7 @@ async function start() {
   const wait = (seconds: number) => sim.settle(sleep(lab.clock, seconds * 1_000));
   const listClients = async () => (await calls['diagrams.system']({}))?.clients ?? [];
   return {
+    sim,
     lab,
     driver,
     launch,
@@ -47,10 +49,11 @@ async function start() {
         },
       };
     },
-    /** Returns the reasons on the cards, and the headline's condition. */
+    listWaits: async () => (await listClients()).flatMap(({ wait }) => wait ?? []),
+    /** Returns the unusual reasons on the cards, and the headline's condition. */
     async read() {
       const cards = (await listClients()).flatMap(({ id, wait, expiresAtMs }) =>
-        wait || expiresAtMs ? `${toProcessLabel(id)} ${wait?.name ?? 'silent'}` : [],
+        isCondition(wait) || expiresAtMs ? `${toProcessLabel(id)} ${wait?.name ?? 'silent'}` : [],
       );
       return [...cards, (await calls['story.headline']({ isLive: true })).condition?.name ?? 'none'];
     },
@@ -164,10 +167,10 @@ it('blames no other member for a topic that does not exist', async () => {
   const reader = await consume(config);
   await consume(config, 'nwes');
   await wait(10);
-  expect(await read()).toEqual(['none']);
+  expect(await read()).toEqual(['B missingTopic', 'missingTopic']);
   reader.kill();
   await wait(2);
-  expect(await read()).toEqual(['A silent', 'none']);
+  expect(await read()).toEqual(['A silent', 'B missingTopic', 'missingTopic']);
 });
 
 it('names the topic that a surplus member reads, not the largest of its group', async () => {
@@ -175,7 +178,7 @@ it('names the topic that a surplus member reads, not the largest of its group', 
   await consume({}, 'pay');
   await consume();
   await consume();
-  expect((await listClients()).flatMap(({ wait }) => wait ?? [])).toMatchObject([
+  expect((await listClients()).flatMap(({ wait }) => (isCondition(wait) ? wait : []))).toMatchObject([
     { name: 'surplusMember', values: { topic: 'news', count: 1 } },
   ]);
 });
@@ -188,6 +191,88 @@ it('explains a surplus member until it gets the partition', async () => {
   await members[card.startsWith('A') ? 'B' : 'A'].close();
   await wait(5);
   expect(await read()).toEqual(['none']);
+});
+
+it('names the transaction that blocks a consumer, wherever that started', async () => {
+  const { sim, launch, send, consume, wait, listWaits, driver } = await start();
+  const committed = { 'isolation.level': 'read_committed' };
+  await send();
+  await consume({ ...committed, 'group.id': 'latest' });
+  for (const offset of [1, 3]) {
+    const producer = await launch().openTransaction('till', 'news');
+    await consume({ ...committed, ...EARLIEST, 'group.id': `earliest-${offset}` });
+    for (const each of await listWaits())
+      expect(each).toMatchObject({
+        name: 'blocked',
+        values: { partition: 'news-0', offset, next: 'commit' },
+      });
+    await sim.settle(producer.commitTransaction());
+    await wait(1);
+    expect(new Set((await listWaits()).map(({ name }) => name))).toEqual(new Set(['caughtUp']));
+  }
+  await driver.expectSameWhenReopened();
+});
+
+it('reports that a lag is only a marker', async () => {
+  const { sim, launch, consume, listWaits } = await start();
+  const producer = await launch().openTransaction('till', 'news');
+  await sim.settle(producer.commitTransaction());
+  const committer = launch().createConsumer();
+  await sim.settle(committer.commitSync([{ topic: 'news', partition: 0, offset: 1 }]));
+  await sim.settle(committer.close());
+  await consume({ 'enable.auto.commit': 'false' });
+  expect(await listWaits()).toMatchObject([{ name: 'caughtUp', values: { markers: 1 } }]);
+});
+
+it('reports offsets that a transaction has sent, and a stopped broker', async () => {
+  const { sim, launch, driver, wait, listWaits } = await start();
+  const producer = await launch().openTransaction();
+  const group = { groupId: 'billing', generationId: -1, memberId: '', groupInstanceId: null };
+  await sim.settle(producer.sendOffsetsToTransaction([{ topic: 'news', partition: 0, offset: 0 }], group));
+  const settings = {
+    topic: 'news',
+    groupId: 'billing',
+    isolation: 'read_committed',
+    commitMode: 'auto',
+  } as const;
+  await driver.call('consumers.start', { ...settings, output: null });
+  await wait(7);
+  expect(await listWaits()).toMatchObject([{ name: 'pendingOffsets', values: { owner: 'A' } }]);
+  await driver.call('broker.stop', null);
+  expect(await listWaits()).toMatchObject([{ name: 'offline' }]);
+});
+
+it.each([
+  ['session.timeout.ms', {}],
+  ['max.poll.interval.ms', { 'max.poll.interval.ms': '20000' }],
+])(
+  'counts down once to the end of a rebalance that %s limits, after two restarts',
+  async (setting, config) => {
+    const { lab, consume, wait, listClients, listWaits } = await start();
+    (await consume(config)).kill();
+    (await consume(config)).kill();
+    await consume(config);
+    expect((await listClients()).map(({ status }) => status)).toEqual([
+      'disconnected',
+      'disconnected',
+      'connected',
+    ]);
+    const [{ expiresAtMs = 0, values } = {}] = await listWaits();
+    expect(values).toMatchObject({ member: 'B', setting });
+    await wait((expiresAtMs - lab.clock.nowMs() - 100) / 1_000);
+    expect(await listWaits()).toMatchObject([{ name: 'silentMember', expiresAtMs }]);
+    await wait(5);
+    expect(await listWaits()).toMatchObject([{ name: 'caughtUp' }]);
+  },
+);
+
+it('lists a client that requests a missing topic without joining a group, as librdkafka does', async () => {
+  const { sim, launch, read } = await start();
+  await launch().openTransaction();
+  const consumer = launch().createConsumer({ 'allow.auto.create.topics': 'false' });
+  consumer.assign([{ topic: 'nwes', partition: 0 }]);
+  await sim.settle(consumer.poll(1_000));
+  expect(await read()).toEqual(['app missingTopic', 'missingTopic']);
 });
 
 it('does not call the return of a static member a rebalance', async () => {
