@@ -1,12 +1,11 @@
 import type { ClientProfile } from '../../client/client-profile.ts';
-import { CLIENT_TABLES } from '../../client/profile-tables.ts';
 import {
   type PropertyEntry,
   parseProperties,
   startsWithBom,
   stripBom,
 } from '../../definition/parse-properties.ts';
-import { hasKey } from '../unknown-key.ts';
+import { classifyKey } from '../unknown-key.ts';
 import type { AnalyzedClientType, ConfigSelection, PastedConfig } from './pasted-config.ts';
 import { readClientLog } from './read-client-log.ts';
 import { readSpringConfig } from './read-spring-config.ts';
@@ -44,6 +43,6 @@ function readProperties(text: string, selection: ConfigSelection): PastedConfig 
 /** Returns the client type that recognises more of the keys, or the producer if there is a tie. */
 function inferClient(entries: readonly PropertyEntry[]): AnalyzedClientType {
   const count = (client: AnalyzedClientType) =>
-    entries.filter(({ key }) => hasKey(CLIENT_TABLES[client]['4.x'], key)).length;
+    entries.filter(({ key }) => ['here', 'later'].includes(classifyKey(key, '4.x', client) ?? '')).length;
   return count('consumer') > count('producer') ? 'consumer' : 'producer';
 }

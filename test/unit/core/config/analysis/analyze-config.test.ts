@@ -372,3 +372,11 @@ describe('a misspelled key', () => {
     },
   );
 });
+
+test('takes the rack settings of Kafka 4.4 for a producer', () => {
+  expect(analyzeConfig('partitioner.rack.aware=true\nclient.rack=a', '4.x')).toMatchObject({
+    client: 'producer',
+    starts: true,
+    unknown: [{ reason: 'later' }, { reason: 'later' }],
+  });
+});
