@@ -11,11 +11,10 @@
   </properties>
 
   <dependencies>
-    <!-- The release whose defaults and errors the lessons describe. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <version>4.3.1</version>
+      <version>4.4.0</version>
     </dependency>
     <!-- Replaces the older API that kafka-clients brings, which cannot find the logger below. -->
     <dependency>
