@@ -40,7 +40,8 @@ test('leaves no files after Ctrl+C', async (context) => {
   fs.mkdirSync(temporary);
   const list = () => fs.readdirSync(temporary).filter((name) => name.startsWith('fencepost-'));
   const child = spawn(process.execPath, [...CLI_ARGS, ...COMMAND, '--rate', '100'], {
-    env: { ...process.env, TMPDIR: temporary },
+    // The watchdog outlives the command, and would write tsx's cache while the folder is being removed.
+    env: { ...process.env, TMPDIR: temporary, TSX_DISABLE_CACHE: '1' },
   });
   await vi.waitUntil(() => list().some((name) => name.startsWith('fencepost-broker')), 60_000);
   child.kill('SIGINT');
