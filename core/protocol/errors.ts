@@ -899,7 +899,7 @@ export const ERROR_TEXTS = {
   REPLICA_NOT_AVAILABLE: { description: 'The requested replica is not available.', hint: null },
   MESSAGE_TOO_LARGE: {
     description: 'The batch or record is larger than the broker or the producer accepts.',
-    hint: 'Keep batch.size below max.message.bytes of the topic. If one record is too large, raise that and the size limit of the producer.',
+    hint: 'Keep the batch size of the producer below max.message.bytes of the topic. If one record is too large, raise that and the size limit of the producer.',
   },
   STALE_CONTROLLER_EPOCH: {
     description: 'The request came from a former controller.',

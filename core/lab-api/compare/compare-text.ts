@@ -67,8 +67,8 @@ const en = {
     'The producer has already learnt the compression ratio, as a long-running one has. A new producer writes smaller batches.',
   singleBatches:
     "With {names}, all of a partition's records fit in one batch, so more records would give larger batches.",
-  spread:
-    'The records per partition are those of a typical round. A sticky partitioner evens them out over a longer time.',
+  spread: 'The records per partition are those of a typical round.',
+  evensOut: 'A sticky partitioner evens them out over a longer time.',
   queued: 'At full speed, latency is mostly time in the queue.',
   times:
     'The times are those of the built-in client and broker on this computer, and do not predict a production cluster.',
@@ -136,7 +136,8 @@ const ko: typeof en = {
     '오래 실행된 프로듀서처럼 압축비를 이미 파악한 상태에서 측정했습니다. 막 시작한 프로듀서는 배치가 더 작습니다.',
   singleBatches:
     '{names} 사용 시 파티션의 모든 레코드가 배치 하나에 들어가므로, 레코드가 더 많으면 배치도 더 커집니다.',
-  spread: '파티션당 레코드는 대표적인 한 회차의 값입니다. 스티키 파티셔너도 오래 보내면 고르게 분산됩니다.',
+  spread: '파티션당 레코드는 대표적인 한 회차의 값입니다.',
+  evensOut: '스티키 파티셔너도 오래 보내면 고르게 분산됩니다.',
   queued: '최대 속도에서는 지연 시간의 대부분이 큐에서 기다린 시간입니다.',
   times:
     '시간은 이 컴퓨터에서 내장 클라이언트와 브로커로 잰 값이며, 운영 클러스터의 성능을 예측하지 않습니다.',

@@ -234,12 +234,15 @@ function describeLimits({ view, say, name }: Writer): string {
   const { plan, workload, rows } = view;
   const isCompressed = listValues(view, 'compression.type').some((codec) => codec !== 'none');
   const isTimed = rows.some(({ latencyMs }) => latencyMs !== null);
+  const hasSpread = rows.some(({ recordsByPartition }) => recordsByPartition !== null);
   const single = rows.filter((row) => row.hasSingleBatches && row.ratio !== null).map((row) => ({ row }));
   return listApplicable({
     alike: isCompressed && workload.kind === 'pattern',
     runningProducer: isCompressed && rows.some(({ ratio }) => ratio !== null),
     singleBatches: single.length > 0,
-    spread: rows.some(({ recordsByPartition }) => recordsByPartition !== null),
+    spread: hasSpread,
+    // Keys keep their partitions, so their skew stays.
+    evensOut: hasSpread && classifyKeys(view) === 'none',
     acks: isTimed && listValues(view, 'acks').includes('0'),
     queued: isTimed && plan.rate === 0,
     times: true,

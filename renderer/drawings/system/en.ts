@@ -104,7 +104,7 @@ export const systemEn = {
   'client.wait.pendingOffsets':
     'Waits for its offset in {partition}, which the open transaction of {owner} has sent.',
   'client.wait.caughtUp':
-    'Nothing is left to read in {count, plural, one {{partition}} other {its # partitions}}.{markers, plural, =0 {} one { The lag of # is only a marker.} other { The lag of # is only markers.}}',
+    'Nothing is left to fetch in {count, plural, one {{partition}} other {its # partitions}}.{markers, plural, =0 {} one { The lag of # is only a marker.} other { The lag of # is only markers.}}',
   'client.wait.unknown': 'Receives nothing. The reason is unknown.',
   'client.noTransactions': 'No transactions',
   'client.read': 'Read from {topic}:',

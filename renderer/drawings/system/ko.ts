@@ -104,7 +104,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'client.wait.pendingOffsets':
     '{owner}의 열린 트랜잭션이 보낸 {partition}의 오프셋이 확정되기를 기다립니다.',
   'client.wait.caughtUp':
-    '{count, plural, =1 {{partition}} other {파티션 #개}}에 더 읽을 레코드가 없습니다.{markers, plural, =0 {} other { 랙으로 표시된 오프셋 #개는 마커입니다.}}',
+    '{count, plural, =1 {{partition}} other {파티션 #개}}에 더 가져올 레코드가 없습니다.{markers, plural, =0 {} other { 랙으로 표시된 오프셋 #개는 마커입니다.}}',
   'client.wait.unknown': '받는 레코드가 없습니다. 원인은 알 수 없습니다.',
   'client.noTransactions': '트랜잭션 사용 안 함',
   'client.read': '{topic}에서 읽음:',

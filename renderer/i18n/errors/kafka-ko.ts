@@ -37,7 +37,7 @@ const ERRORS_KO: { readonly [Name in ErrorName]: readonly [description: string, 
   REPLICA_NOT_AVAILABLE: ['요청한 레플리카를 쓸 수 없습니다.', null],
   MESSAGE_TOO_LARGE: [
     '배치 또는 레코드가 브로커나 프로듀서의 최대 허용 크기를 초과합니다.',
-    'batch.size를 토픽의 max.message.bytes보다 작게 설정하세요. 레코드 하나가 너무 크다면 그 값과 프로듀서의 크기 제한을 올리세요.',
+    '프로듀서의 배치 크기를 토픽의 max.message.bytes보다 작게 설정하세요. 레코드 하나가 너무 크다면 그 값과 프로듀서의 크기 제한을 올리세요.',
   ],
   STALE_CONTROLLER_EPOCH: [
     '이전 컨트롤러가 보낸 요청입니다.',

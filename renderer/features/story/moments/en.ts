@@ -338,7 +338,7 @@ export const momentsEn = {
   'condition.silentMember':
     '{isGone, select, true {{member} stopped without leaving the group} other {No heartbeats arrive from {member}}}, so {client} {partition, select, none {is assigned no partitions} other {cannot take over {partition}}} until the group removes {member} ({setting} = {timeoutMs}).{advice, select, close { Wait for that. Next time, close the consumer before its program ends.} restart { Wait for that, or restart {member} with the same group.instance.id.} other {}}',
   'condition.surplusMember':
-    '{Client} receives nothing, because the group has {members, number} members, {topic} has {count, plural, one {# partition} other {# partitions}}, and each partition goes to one member. Use more partitions or fewer members, or give {client} its own group.id.',
+    '{Client} receives nothing, because the group has {members, number} members, {topic} has {count, plural, one {# partition} other {# partitions}}, and each partition goes to one member. Add partitions and restart the members, or give {client} its own group.id.',
   'condition.startedAtEnd':
     '{Client} had no committed offset and started at the end of {partition}, as auto.offset.reset=latest does. Send a new record there, and commit it if it is in a transaction. To read the old ones, use a new group.id with auto.offset.reset=earliest (console consumer: --from-beginning; KafkaJS: fromBeginning: true).',
   'condition.missingTopic':

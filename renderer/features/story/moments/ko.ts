@@ -328,7 +328,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'condition.silentMember':
     '{isGone, select, true {{member:이/가} 그룹을 탈퇴하지 않고 종료되어} other {{member}의 하트비트가 끊겨}}, {member:이/가} 그룹에서 제외될 때까지({setting} = {timeoutMs}) {client:은/는} {partition, select, none {파티션을 할당받지} other {{partition} 파티션을 넘겨받지}} 못합니다.{advice, select, close { 그때까지 기다리세요. 다음부터는 프로그램이 끝나기 전에 컨슈머를 닫으세요.} restart { 그때까지 기다리거나, 같은 group.instance.id로 {member:을/를} 다시 시작하세요.} other {}}',
   'condition.surplusMember':
-    '그룹의 멤버는 {members, number}개인데 {topic}의 파티션은 {count, number}개이고 각 파티션은 한 멤버만 읽으므로, {client:은/는} 레코드를 받지 못합니다. 파티션을 늘리거나 멤버를 줄이거나, {client}에 다른 group.id를 지정하세요.',
+    '그룹의 멤버는 {members, number}개인데 {topic}의 파티션은 {count, number}개이고 각 파티션은 한 멤버만 읽으므로, {client:은/는} 레코드를 받지 못합니다. 파티션을 늘린 뒤 멤버를 재시작하거나, {client}에 다른 group.id를 지정하세요.',
   'condition.startedAtEnd':
     '{Client:은/는} 커밋된 오프셋이 없어 auto.offset.reset=latest의 동작대로 {partition}의 끝에서 시작했습니다. 그 파티션에 새 레코드를 보내고, 트랜잭션이라면 커밋하세요. 기존 레코드를 읽으려면 새 group.id에 auto.offset.reset=earliest를 지정하세요(콘솔 컨슈머는 --from-beginning, KafkaJS는 fromBeginning: true).',
   'condition.missingTopic':
