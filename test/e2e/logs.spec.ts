@@ -92,7 +92,7 @@ test('a record in a lane links to the record table and the hex view', async ({ p
 test.describe('a log snapshot with an open transaction', () => {
   test.use({ paths: [fileURLToPath(new URL('../fixtures/releases/0.9.0/snapshot.fence', import.meta.url))] });
 
-  test('says that the data ends only at its last position', async ({ page, lab }) => {
+  test('reports that the data ends only at its last position', async ({ page, lab }) => {
     const ui = new LabPage(page);
     const row = page.getByRole('row', { name: /open/ }).first();
     await page.goto(lab.url);

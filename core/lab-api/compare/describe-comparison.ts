@@ -69,7 +69,7 @@ export function describeComparison(view: CompareView, language: ScenarioLanguage
     const value = isDefaultPartitioner ? say('defaultPartitioner', { keys: classifyKeys(view) }) : row.value;
     return equal.length > 1 ? `${value} #${equal.indexOf(row) + 1}` : value;
   };
-  // The name of a codec or a partitioner says what it is, but `0` or `true` does not.
+  // The name of a codec or a partitioner identifies its setting, but `0` or `true` does not.
   const prefix = ['compression.type', 'partitioner.class'].includes(plan.setting) ? '' : `${plan.setting}=`;
   const name: Writer['name'] = (...named) => join(named.map(({ row }) => prefix + label(row)));
   const writer = { view, say, join, name };

@@ -94,7 +94,7 @@ function readJson(text: string, { form, keyField }: ReadOptions): ReadResult {
   const items = splitJson(text.replaceAll(/\r\n?/g, '\n'));
   const objects = items.map(({ line, content }) => ({ line, content: new Map(listFields(content)) }));
   const [first = [], ...later] = objects.map(({ content }) => [...content.keys()]);
-  // A first line with a mistyped field is refused too, if the others show what was meant.
+  // A first line with a mistyped field is also rejected if a later line is a record with a key.
   const isKeyed = (names: readonly string[]) => names.includes('key') && !findMisfit(names);
   if (form === undefined ? !findMisfit(first) || later.some(isKeyed) : form === 'jsonRecords') {
     const ignoredFields = [...new Set([first, ...later].flatMap(listIgnored))];

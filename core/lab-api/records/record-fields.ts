@@ -47,13 +47,14 @@ function isDump(names: readonly string[]): boolean {
 /** Returns why fields with these names describe no record, if so. They are then a value themselves, like an order that has a `value`. */
 export function findMisfit(names: readonly string[]): Message | undefined {
   if (isExported(names)) return undefined;
-  const isKnown = isDump(names)
+  const isDumped = isDump(names);
+  const isKnown = isDumped
     ? (name: string) => isOwn(toDumpName(name)) || DUMP_METADATA.has(toDumpName(name))
     : isOwn;
   const name = names.find((each) => !isKnown(each));
   if (name !== undefined) return recordMessage('records.unknownField', { name });
   // A dump can omit a null key or value.
-  const required = isDump(names) ? ['key', 'value', 'headers'] : ['value'];
+  const required = isDumped ? ['key', 'value', 'headers'] : ['value'];
   const isComplete = names.some((each) => required.includes(toDumpName(each)));
   return isComplete ? undefined : recordMessage('records.noValue', { example: RECORD_EXAMPLE });
 }

@@ -28,7 +28,7 @@ const HEADER_LINES_MAX = 5;
 
 const isFilled = (cell: string): boolean => cell.trim() !== '';
 
-/** A number, or the start of a JSON object or array. Nobody names a column like that, except for a year. */
+/** A number, or the start of a JSON object or array. Such a cell is rarely the name of a column. */
 const DATA_CELL = /^(-?\d+([.,]\d+)?|[{[]\s*["{[].*)$/s;
 
 /**

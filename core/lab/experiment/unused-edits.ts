@@ -46,21 +46,15 @@ export function recordUsedEdits(lab: RecordingLab, { action, processIds = [] }: 
  * and export that as an exercise.
  */
 export function addUnusedLists(lab: LabContext, experiment: Experiment): Experiment {
+  const last = experiment.steps.at(-1);
+  if (last === undefined || experiment.omissions.includes('laterSteps')) return experiment;
   const steps = [...experiment.steps];
-  const given = new Set<string | undefined>();
-  for (const process of lab.processes.all()) {
-    const [last, action] = [steps.at(-1), toAction(lab, process)];
+  const letters = new Set(steps.flatMap(({ started }) => started));
+  const given = new Set<string>();
+  for (const process of lab.processes.all().filter(({ label }) => letters.has(label))) {
+    const action = toAction(lab, process);
     const list = action && findStepList(action);
-    const isStarted = steps.some(({ started }) => started.includes(process.label));
-    if (
-      !last ||
-      !action ||
-      !list ||
-      !isStarted ||
-      given.has(list.id) ||
-      experiment.omissions.includes('laterSteps')
-    )
-      continue;
+    if (!action || !list || given.has(list.id)) continue;
     given.add(list.id);
     const { waiting, autoSends, outOfSync, busy } = last;
     steps.push({

@@ -132,10 +132,11 @@ function assignList(
   // After an edit, a restart still sends again what was not committed.
   const { decided } = listCheckpoint;
   const isKept = editedId !== undefined && decided <= sharedCount;
-  const committed = Math.min(position, former ? findContinuation(former, decided, records) : decided);
-  const checkpoint = isKept
-    ? listCheckpoint
-    : new Checkpoint(settings.transactionalId === null ? position : committed);
+  const findCommitted = () =>
+    settings.transactionalId === null
+      ? position
+      : Math.min(position, former ? findContinuation(former, decided, records) : decided);
+  const checkpoint = isKept ? listCheckpoint : new Checkpoint(findCommitted());
   // An edited list still has the records that were sent.
   const recordTopics = position > 0 ? markFormerTopics(lab, process, records.slice(0, position)) : undefined;
   for (const each of lab.processes.listInstances(process)) {

@@ -63,7 +63,7 @@ export class RecordsEditor {
   problem: Message | undefined = $state.raw();
   /** Set while an edit waits for the user's answer, because it changes a record that was sent. `position` follows the sent records. */
   question: { readonly position: number; readonly count: number } | undefined = $state.raw();
-  /** True while the user has to say whether the table has a header. */
+  /** True until the user has chosen whether the table has a header. */
   isHeaderUnclear = $state(false);
   /** Whether the stored list has yet to arrive. */
   isLoading = $state(false);

@@ -563,7 +563,7 @@ test('saves a list in the background, and keeps it in the run that a kill left u
   expect(await readExportedKeys(runs[0]?.path ?? '')).toEqual(ORDERS.map(({ key }) => key));
 });
 
-test('reports a damaged list, and replaces it', async () => {
+test('reports a corrupt list, and replaces it', async () => {
   const { driver, sim, call, press } = await startWith(ORDERS);
   const { directory } = sim.lab;
   await press('producers.startSecondInstance', A);
