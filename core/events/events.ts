@@ -217,8 +217,6 @@ const DIRECT_EVENTS = {
       memberId: optional(name),
       /** ConsumerGroupHeartbeat only: 0 joins the group, and a negative epoch leaves it (KIP-848). */
       memberEpoch: optional(integer),
-      /** Of a request that joins a group. Java and librdkafka send their `max.poll.interval.ms`. */
-      rebalanceTimeoutMs: optional(integer),
       /** Fetch only: the request ends its fetch session, as Java's consumer does when it is closed. */
       closesSession: optional(flag),
       /** LeaveGroup with a reason only (KIP-800): the consumer exceeded `max.poll.interval.ms`. */

@@ -108,7 +108,6 @@ export function toExchangeEvent(
     groupId: (request['groupId'] as string | undefined) || undefined,
     memberId: ((request['memberId'] || response?.['memberId']) as string | undefined) || undefined,
     memberEpoch: request['memberEpoch'] as number | undefined,
-    rebalanceTimeoutMs: request['rebalanceTimeoutMs'] as number | undefined,
     closesSession: (api === Fetch && closesFetchSession(request)) || undefined,
     isPollTimeout: leaveReason?.includes('poll timeout'),
     software: software ? `${software} ${request['clientSoftwareVersion']}` : undefined,

@@ -22,10 +22,6 @@ import { type ErrorName, errorName } from '#core/protocol/errors.ts';
 /** The errors of a commit by a consumer that is no longer a member, and by a member that is overtaken by a rebalance. */
 const REMOVAL_ERRORS: readonly ErrorName[] = ['UNKNOWN_MEMBER_ID', 'FENCED_INSTANCE_ID'];
 const REBALANCE_ERRORS: readonly ErrorName[] = ['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION'];
-/** The poll interval can begin before a fetch completes, by up to the usual heartbeat interval. */
-const POLL_LEAD_MS_MAX = 3_000;
-/** A consumer that joins this soon after it left was still polling. One that is stuck joins only when its processing ends. */
-const RESUBSCRIBE_MS_MAX = 1_000;
 /** The name of Kafka Streams' assignor. */
 const STREAMS_ASSIGNOR = 'stream';
 
@@ -37,9 +33,7 @@ interface Member {
   /** The position of its latest group request that succeeded. */
   acceptedSeq?: Seq;
   left?: Stamp & { readonly connection: number; readonly isPollTimeout: boolean | undefined };
-  rejoinedAtMs?: number;
-  /** Undefined in a recording of version 0.9.0 or earlier. */
-  pollIntervalMs?: number | undefined;
+  hasRejoined?: boolean;
   /** True if it ended a fetch session, which a process that is killed cannot do. */
   hasClosed?: boolean;
   expired?: Stamp;
@@ -147,7 +141,7 @@ function toRedelivery(
 ): Redelivery | undefined {
   const { member, committedOffset, lastOffset } = read;
   const fetch = read.fetches.find((each) => each.toOffset > fromOffset) as Stamp;
-  const ending = findEnding(history, read, { fetch, again: again.request });
+  const ending = findEnding(history, read, again.request);
   if (ending === undefined) return undefined;
   return {
     topic,
@@ -170,7 +164,7 @@ function toRedelivery(
 function findEnding(
   history: History,
   { member, request, rejection }: Read,
-  { fetch, again }: Readonly<Record<'fetch' | 'again', Stamp>>,
+  again: Stamp,
 ): Ending | undefined {
   const { processId, groupId = '', memberId, left, expired, unknown } = member;
   const listMembers = (at: Seq) => history.cluster.groups.get(groupId, at)?.members;
@@ -187,21 +181,13 @@ function findEnding(
     return { ending: isStatic || isStreams || member.hasClosed ? 'stopped' : 'crashed', atMs: expired.atMs };
   }
   const hasLeft = left && isBy(left, again.seq);
-  if (hasLeft && hasRejoinedAfterTimeout(member, fetch)) return { ending: 'rejoined', atMs: left.atMs };
+  // Without its stated reason, a member that exceeded the poll interval looks like one that changed its subscription.
+  if (hasLeft && left.isPollTimeout && member.hasRejoined) return { ending: 'rejoined', atMs: left.atMs };
   const isGone = memberId && listMembers(again.seq)?.every((each) => each.memberId !== memberId);
   if (unknown && (isGone || isBy(unknown, again.seq))) return { ending: 'removed', atMs: unknown.atMs };
   if (rejection) return { ending: 'rebalanced', ...rejection };
   if (hasLeft) return { ending: 'left', atMs: left.atMs };
   return isGone || hasStopped(again.seq) ? { ending: 'stopped', atMs: again.atMs } : undefined;
-}
-
-/** Returns true if a member left because of its poll interval, and joined again. A program also does both to change its subscription. */
-function hasRejoinedAfterTimeout({ left, rejoinedAtMs, pollIntervalMs = 0 }: Member, fetch: Stamp): boolean {
-  if (left === undefined || rejoinedAtMs === undefined) return false;
-  const slowMs = pollIntervalMs - Math.min(pollIntervalMs / 2, POLL_LEAD_MS_MAX);
-  return (
-    left.isPollTimeout ?? (left.atMs - fetch.atMs >= slowMs && rejoinedAtMs - left.atMs > RESUBSCRIBE_MS_MAX)
-  );
 }
 
 /** Returns the last offset of a read that the application receives. A consumer skips markers and, with read_committed, aborted records. */
@@ -317,14 +303,12 @@ class Reads {
     if (api === 'LeaveGroup' || memberEpoch < 0) member.left ??= { seq, atMs, connection, isPollTimeout };
     if (ROLE_BY_API.get(api) !== 'consumer' || !groupId) return;
     // A new consumer in the same OS process can be taken for the old one while that is closing, but it has its own connection.
-    if (isJoin && member.left?.connection === connection) member.rejoinedAtMs ??= atMs;
-    const pollIntervalMs = isJoin ? completion.rebalanceTimeoutMs : member.pollIntervalMs;
-    member.pollIntervalMs ??= pollIntervalMs;
+    if (isJoin && member.left?.connection === connection) member.hasRejoined = true;
     if (error === 'NONE') member.acceptedSeq = seq;
     if (error === 'UNKNOWN_MEMBER_ID' && !member.left) member.unknown ??= { seq, atMs };
     if (member.groupId === undefined) Object.assign(member, { groupId, memberId });
     else if (error === 'NONE' && memberId && (memberId !== member.memberId || memberEpoch === 0))
-      this.#members.set(member.processId, { processId: member.processId, groupId, memberId, pollIntervalMs });
+      this.#members.set(member.processId, { processId: member.processId, groupId, memberId });
     if (api !== 'OffsetCommit' || ![...REMOVAL_ERRORS, ...REBALANCE_ERRORS].includes(error)) return;
     for (const partition of partitions.flatMap((name) => parsePartitionName(name) ?? [])) {
       const read = this.#findRead(partition, seq, (each) => each === member);

@@ -197,13 +197,9 @@ describe('Doctor', () => {
     expect(await diagnose()).toEqual(matching(/^info: .* REBALANCE_IN_PROGRESS\. A rebalance can also/));
   });
 
-  it.each([
-    { heldMs: 29_500, awayMs: 0, expected: /^info: app \(B\) .* left the group/ },
-    { heldMs: 29_500, awayMs: 2_000, expected: /^warning: app \(B\) .* joined again.* poll interval/ },
-    { heldMs: 20_000, awayMs: 2_000, expected: /^info: app \(B\) .* left the group/ },
-  ])(
-    'judges a member that leaves after $heldMs of 30,000 ms, and joins again with its member ID after $awayMs ms',
-    async ({ heldMs, awayMs, expected }) => {
+  it.each([0, 2_000])(
+    'does not warn of a member that gives no reason for leaving after its poll interval, and joins again after %i ms',
+    async (awayMs) => {
       const { write, receive, diagnose, sim, lab, wait } = await start();
       await write(1);
       // The scripted requests do not look for the coordinator, which would create its topic.
@@ -218,7 +214,7 @@ describe('Doctor', () => {
       };
       const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000 }];
       for (const memberEpoch of [0, -1, 0]) {
-        if (memberEpoch < 0) await wait(heldMs);
+        if (memberEpoch < 0) await wait(29_500);
         const body = { ...member, memberEpoch, subscribedTopicNames: ['pay'] };
         await sim.settle(driver.requestAny({ api: ConsumerGroupHeartbeat, body }));
         if (memberEpoch < 0) {
@@ -229,7 +225,7 @@ describe('Doctor', () => {
         await sim.settle(driver.requestAny({ api: Fetch, body: fetch, versions: { max: 12 } }));
       }
       driver.close();
-      expect(await diagnose()).toEqual(matching(expected));
+      expect(await diagnose()).toEqual(matching(/^info: app \(B\) .* left the group.* poll interval/));
     },
   );
 
