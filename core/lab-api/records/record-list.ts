@@ -35,6 +35,11 @@ export function isOmitted({ isSkipped, key, value }: ListRecord): boolean {
   return isSkipped === true && key === null && value === null;
 }
 
+/** Returns the record whose key a tombstone has: the last one sent before `position`, or else the first. */
+export function findTombstoneRecord(list: readonly ListRecord[], position: number): ListRecord | undefined {
+  return list.slice(0, position).findLast(({ isSkipped }) => !isSkipped) ?? list[0];
+}
+
 /**
  * The ways to read a text as records:
  * - `jsonRecords` and `tableRecords`: each JSON object or row has a `value`, and may have a `key`, `headers`, a `topic` and a `partition`.

@@ -5,7 +5,7 @@ import type { ExperimentStep, Outcome } from '#core/lab-api/experiment/experimen
 import { isSend, listActors } from '#core/lab-api/experiment/experiment-clients.ts';
 import { isSameOutcome, NO_OUTCOME, renameClients } from '#core/lab-api/experiment/outcome.ts';
 import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
-import { isOmitted } from '#core/lab-api/records/record-list.ts';
+import { findTombstoneRecord, isOmitted } from '#core/lab-api/records/record-list.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { Lab } from '../lab.ts';
@@ -90,9 +90,13 @@ export class Performer implements StepTarget {
     const actor = this.findActor(step);
     if (actor?.state !== 'running' || !actor.settings.list || !isSend(step)) return false;
     const { list, recordsPerTransaction } = actor.settings;
-    if (this.lab.processes.lists.find(list.id)?.slice(actor.listPosition).some(isOmitted)) return true;
+    const records = this.lab.processes.lists.find(list.id) ?? [];
+    if (step.call === 'producers.sendTombstone') {
+      const record = findTombstoneRecord(records, actor.listPosition);
+      return record ? isOmitted(record) : list.isCut === true;
+    }
+    if (records.slice(actor.listPosition).some(isOmitted)) return true;
     if (!list.isCut) return false;
-    if (step.call === 'producers.sendTombstone') return list.count === 0;
     const isSending = step.call === 'producers.send' || step.call === 'producers.killInTransaction';
     return isSending && actor.listPosition + recordsPerTransaction > list.count;
   }

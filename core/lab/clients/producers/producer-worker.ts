@@ -12,6 +12,7 @@ import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { ProducerRecord, RecordMetadata } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
+import { findTombstoneRecord, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import type { ResponseNotice } from '#core/protocol/client-connection.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
@@ -89,7 +90,7 @@ export class ProducerWorker {
   #sentInTransaction = 0;
   #generatedCount = 0;
   #letter = '';
-  #list: readonly OutgoingRecord[] = [];
+  #list: readonly ListRecord[] = [];
   #listPosition = 0;
   #autoSendCount = 0;
   #pendingRecords = 0;
@@ -504,9 +505,8 @@ export class ProducerWorker {
     return records.map((record, index) => ({ ...record, origin: { letter: '', number: from + index } }));
   }
 
-  /** Before the first record of the list is sent, the tombstone has its key. */
   #createTombstone(): readonly OutgoingRecord[] {
-    const last = this.#list[Math.max(0, this.#listPosition - 1)];
+    const last = findTombstoneRecord(this.#list, this.#listPosition);
     return last ? [{ ...last, value: null, headers: [] }] : [];
   }
 

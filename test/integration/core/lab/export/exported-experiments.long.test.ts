@@ -180,6 +180,14 @@ describe('an unsent record that was deleted from its list', () => {
     await expectToOmit(driver);
   });
 
+  test('does not give its key to a tombstone if it was skipped', async () => {
+    const { driver, lab, commit, process } = await sendTwice(orders);
+    await setList(driver.call, process, orders.with(1, toOrder('PRIVATE')), { position: 2 });
+    await lab.press('producers.sendTombstone', { process });
+    await commit(process);
+    await expectToOmit(driver);
+  });
+
   test('is not exported from the list of an earlier visit', async () => {
     const { driver, process } = await sendTwice(withPrivate(4));
     await driver.relaunch();
