@@ -4,7 +4,7 @@ import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import type { TaskControl } from '#core/base/task.ts';
 import { openLogPath } from '#core/lab/calls/log-calls.ts';
-import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
+import { findOwnText, requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
 import { toSnapshotError } from '#core/lab/export/snapshot-error.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -43,7 +43,9 @@ export async function exportSource(
     ? await snapshots.archives.open({ path, upload: null, control })
     : undefined;
   const id = archive?.archiveId ?? (await openLogPath(local, path, control)).id;
-  return snapshots.export(selection, { ...options, source: id, scenario: archive?.scenario ?? null });
+  const text = findOwnText(local, id);
+  const story = text && { ...text, hasDefaultTitle: false };
+  return snapshots.export(selection, { ...options, source: id, story, scenario: archive?.scenario ?? null });
 }
 
 /** The file in which a command saves its run. `out` is the path as the user typed it. */

@@ -66,6 +66,7 @@ import { type Cluster, createTopicResolver } from './sources/cluster.ts';
 import {
   claimClusterDirectory,
   getClusterDirectory,
+  listDataDirectories,
   readBrokerCount,
   rejectLinkedSiblings,
 } from './sources/embedded/cluster-directories.ts';
@@ -252,6 +253,8 @@ export class Lab implements LabContext {
   static readonly readBrokerCount = readBrokerCount;
   /** Returns the directory in which a number of brokers run: the data directory or its sibling. */
   static readonly getClusterDirectory = getClusterDirectory;
+  /** See {@link listDataDirectories}. */
+  static readonly listDataDirectories = listDataDirectories;
   /** Checks that no sibling of the data directory is a link. */
   static readonly rejectLinkedSiblings = rejectLinkedSiblings;
   /** Selects the parts of a log snapshot that a lab can continue from. */

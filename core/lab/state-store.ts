@@ -117,6 +117,18 @@ export class StateStore {
   }
 }
 
+/** Returns a value of another lab's store without changing its file, or undefined if that has no valid one. */
+export function readOtherState<Schema extends v.GenericSchema>(
+  disk: Disk,
+  directory: string,
+  key: string,
+  schema: Schema,
+): v.InferOutput<Schema> | undefined {
+  const loaded = loadEntries(disk, `${directory}/${LAB_SETTINGS}.json`);
+  const result = v.safeParse(schema, loaded instanceof Map && loaded.get(key));
+  return result.success ? result.output : undefined;
+}
+
 /**
  * Checks, without writing, that no store in a directory is intact but unreadable. A lab would otherwise run without its stored state.
  * @throws {NewerRevisionError}

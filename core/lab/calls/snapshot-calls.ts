@@ -1,10 +1,18 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
+import { dirName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { type StoryText, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { addLists } from '../clients/add-lists.ts';
-import { deleteDraft, joinStepNotes, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
+import {
+  deleteDraft,
+  findDraft,
+  joinStepNotes,
+  listDrafts,
+  listNoteTopics,
+  saveDraft,
+} from '../export/drafts.ts';
 import { listLeftovers } from '../export/leftover-notes.ts';
 import { listExportTopics } from '../export/list-topics.ts';
 import { findRunScope } from '../export/run-scope.ts';
@@ -98,12 +106,20 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   };
 }
 
-/** Returns the text of an opened log snapshot: the user's draft, or else its author's. */
+/** Returns the text that the user has written for an opened log snapshot, if any. */
+export function findOwnText(lab: Lab, source: string): StoryText | undefined {
+  const { archive, filePath } = lab.opened.get(source);
+  if (!archive) return undefined;
+  const key = toArchiveDraftKey(archive.view.createdAtMs, archive.view.sizeBytes);
+  // The text of a saved run is in its own data directory, also when the command line opens the file.
+  const draft = findDraft(lab, key, Lab.listDataDirectories(dirName(filePath)));
+  return draft && { title: draft.title, description: draft.description, notes: draft.notes };
+}
+
+/** Returns the text of an opened log snapshot: the user's own, or else its author's. */
 export async function readArchiveText(lab: Lab, source: string, task: Task): Promise<StoryText> {
-  const { createdAtMs = 0, sizeBytes = 0 } = lab.opened.get(source).archive?.view ?? {};
-  const draft = listDrafts(lab.state).find(({ key }) => key === toArchiveDraftKey(createdAtMs, sizeBytes));
   return (
-    draft ??
+    findOwnText(lab, source) ??
     (await (await lab.getSource({ source })).readStory(task)) ?? { title: '', description: '', notes: [] }
   );
 }

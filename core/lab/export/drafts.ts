@@ -9,6 +9,7 @@
  * | A note on a position          | The visit's      | Every file that has the note's step    |
  * | A note on a record            | Its topic ID's   | Every file that has the record's topic |
  */
+
 import * as v from 'valibot';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { DRAFT } from '#core/lab-api/story-schema.ts';
@@ -31,7 +32,7 @@ import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { Demo } from '../runs/demo/demo.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { listHistories } from '../sources/recording.ts';
-import type { StateStore } from '../state-store.ts';
+import { readOtherState, type StateStore } from '../state-store.ts';
 import { createDemoRunFinder } from '../views/story/noted-moment.ts';
 import { listTopicLifetimes } from './topic-lifetimes.ts';
 
@@ -63,6 +64,18 @@ export function listNoteTopics(lab: LabContext): readonly NoteTopic[] {
 /** Returns the drafts, most recently saved first. */
 export function listDrafts(state: StateStore): readonly Draft[] {
   return state.read(STATE_KEY, v.array(DRAFT)) ?? [];
+}
+
+/** Returns a draft of this lab, or else of the lab in one of `directories`. */
+export function findDraft(
+  { state, platform }: LabContext,
+  key: string,
+  directories: readonly string[],
+): Draft | undefined {
+  const others = directories.flatMap(
+    (directory) => readOtherState(platform.disk, directory, STATE_KEY, v.array(DRAFT)) ?? [],
+  );
+  return [...listDrafts(state), ...others].find((draft) => draft.key === key);
 }
 
 /** The text of a saved run. The sandbox's also has the title and the description of each recipe. */

@@ -26,6 +26,15 @@ export function getClusterDirectory(disk: Disk, dataDirectory: string, brokerCou
   return getSiblingDirectory(dataDirectory, brokerCount);
 }
 
+/** Returns the data directories whose brokers can run in `directory`. */
+export function listDataDirectories(directory: string): readonly string[] {
+  const suffixes = BROKER_COUNTS.map((count) => getSiblingDirectory('', count));
+  return [
+    directory,
+    ...suffixes.flatMap((end) => (directory.endsWith(end) ? directory.slice(0, -end.length) : [])),
+  ];
+}
+
 function getSiblingDirectory(dataDirectory: string, brokerCount: BrokerCount): string {
   return `${dataDirectory}-${brokerCount === 1 ? '1-broker' : `${brokerCount}-brokers`}`;
 }

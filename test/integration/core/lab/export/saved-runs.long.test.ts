@@ -3,8 +3,9 @@ import fs from 'node:fs';
 import { basename } from 'pathe';
 import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { exportSource } from '#core/cli/export-with-lab.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { SAVED_BYTES_MAX } from '#core/lab-api/views/snapshot-views.ts';
+import { SAVED_BYTES_MAX, SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
 import {
   type Note,
   STORY_LIMITS,
@@ -110,6 +111,27 @@ test('renames a run twice, keeps its notes, and restores its default name', asyn
     );
   }
 });
+
+test.each([1, 3] as const)(
+  'exports a run with its later name and notes in another lab, as the command line does (%i brokers)',
+  async (brokerCount) => {
+    const driver = new ReplayLab(await SimLab.start(1, { directory: `${createTestDirectory()}/data` }));
+    await driver.relaunch(brokerCount);
+    await driver.user.runExternalApp();
+    await driver.relaunch();
+    const { path, savedAtMs, sizeBytes } = requireNonNull((await list(driver)).runs[0], 'a saved run');
+    const notes = [{ topic: USED_TOPIC, partition: 0, offset: 0, text: 'Added later' }];
+    const draft = { title: '', description: '', notes, editedAtMs: 1, isExported: false };
+    await driver.calls['snapshots.saveDraft']({ ...draft, key: toArchiveDraftKey(savedAtMs, sizeBytes) });
+    await driver.calls['snapshots.renameSavedRun']({ path, title: 'Orders' });
+
+    const other = await start();
+    const out = `${createTestDirectory()}/out.fence`;
+    const options = { path: out, format: 'fence', redact: false, control: {} } as const;
+    await other.sim.settle(exportSource(other.sim.lab, { data: path }, SELECTION_WITH_DELETED, options));
+    expect(await other.calls['story.read'](await other.open(out))).toMatchObject({ title: 'Orders', notes });
+  },
+);
 
 test('keeps the new name of a run that goes on after a cancelled reset', async () => {
   const driver = await start();
