@@ -181,12 +181,13 @@ export class KafkaConsumer {
     const { metadata } = this.#components.core;
     const deadline = this.#apiDeadline();
     this.#components.requestedTopics.add(topic);
-    for (;;) {
+    // Only the first request skips the backoff.
+    for (let isUrgent = true; ; isUrgent = false) {
       const info = metadata.topic(topic);
       if (info !== undefined) return info.partitions;
       if (
         deadline.isExpired ||
-        !(await metadata.awaitUpdate(metadata.requestUpdate(true), deadline.remainingMs))
+        !(await metadata.awaitUpdate(metadata.requestUpdate(isUrgent), deadline.remainingMs))
       ) {
         throw createKafkaError('REQUEST_TIMED_OUT', `Failed to get metadata of topic ${topic} in time`);
       }
