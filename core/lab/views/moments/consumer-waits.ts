@@ -42,9 +42,10 @@ export function listWaits(position: Position): readonly (Found & { readonly card
 function explain(position: Position, consumer: Consumer): Found {
   const { history, at } = position;
   const { group, member, topics, partitions, offsets } = consumer;
-  const [topic] = topics;
-  if (topic && !topics.some((each) => history.cluster.findTopic(each, at)))
-    return { wait: { name: 'missingTopic', values: { topic } }, topic };
+  const absent = topics.filter((each) => !history.cluster.findTopic(each, at));
+  const [topic] = absent;
+  const missing = topic && ({ wait: { name: 'missingTopic', values: { topic } }, topic } as const);
+  if (missing && absent.length === topics.length) return missing;
   const awaited = group && findAwaitedMember(position, consumer, group);
   if (awaited) return awaited;
   if (consumer.isJoining) return { wait: { name: 'joining', values: {} } };
@@ -60,14 +61,14 @@ function explain(position: Position, consumer: Consumer): Found {
   });
   const offline = logs.find(({ leader }) => leader < 0 || isStopped(position, leader));
   if (offline) return { wait: { name: 'offline', values: { partition: partitionName(offline) } } };
-  const { wait, ...rest } = explainPositions(position, consumer, logs);
+  const found = explainPositions(position, consumer, logs);
+  const { wait, ...rest } = (found.wait.name === 'caughtUp' && missing) || found;
   const progress = offsets.reduce((sum, { offset }) => sum + offset, consumer.unrecordedCount);
   return { ...rest, wait: wait.name === 'startedAtEnd' ? wait : { ...wait, progress } };
 }
 
 function explainPositions(position: Position, consumer: Consumer, logs: readonly Log[]): Found {
-  const { history, at } = position;
-  const { id, group, isReadCommitted, starts } = consumer;
+  const { group, isReadCommitted, starts } = consumer;
   const findGroupOffsets = (log: Log) => group?.partitions.find((each) => isSamePartition(each, log));
   for (const log of logs) {
     const [pending] = findGroupOffsets(log)?.pendingOffsets ?? [];
@@ -91,30 +92,32 @@ function explainPositions(position: Position, consumer: Consumer, logs: readonly
       wait: { name: 'blocked', values: { partition: partitionName(log), offset, owner, next, needsRecord } },
     };
   }
-  const start = starts.find((each) =>
-    logs.some((log) => isSamePartition(log, each) && log.position === each.offset),
-  );
-  // A consumer's isolation level is recorded with its first records.
-  if (start && history.externalClients.find(id, at)?.isolation === null)
+  const start = starts.find((each) => logs.some((log) => isSamePartition(log, each)));
+  const hasReceivedNothing = (log: Log) =>
+    hasOnlySkipped(position, log, findOffset(starts, log) ?? log.logStartOffset, isReadCommitted);
+  if (start && logs.every(hasReceivedNothing))
     return {
       wait: { name: 'startedAtEnd', values: { partition: partitionName(start), offset: start.offset } },
       topic: start.topic,
     };
-  const lags = logs.map((log) =>
-    countMarkerLag(position, log, findGroupOffsets(log)?.committedOffset ?? log.highWatermark),
-  );
-  const markers = lags.includes(undefined) ? 0 : lags.reduce<number>((sum, lag = 0) => sum + lag, 0);
+  const findCommitted = (log: Log) => findGroupOffsets(log)?.committedOffset ?? log.highWatermark;
+  const markers = logs.every((log) => hasOnlySkipped(position, log, findCommitted(log), false))
+    ? logs.reduce((sum, log) => sum + Math.max(0, log.highWatermark - findCommitted(log)), 0)
+    : 0;
   return {
     wait: { name: 'caughtUp', values: { partition: partitionName(first), count: logs.length, markers } },
   };
 }
 
-/** Returns a group's lag in a partition if it consists only of markers. */
-function countMarkerLag({ history, at }: Position, log: Log, committedOffset: number): number | undefined {
+/** Returns true if a log has only markers from an offset on, or also aborted records if those are skipped. */
+function hasOnlySkipped({ history, at }: Position, log: Log, from: number, skipsAborted: boolean): boolean {
   const partition = history.partitions.find(log, at);
-  for (let offset = committedOffset; offset < log.highWatermark; offset++)
-    if (!partition?.findCopy(offset, at)?.append.marker) return undefined;
-  return Math.max(0, log.highWatermark - committedOffset);
+  for (let offset = from; offset < log.highWatermark; offset++) {
+    const copy = partition?.findCopy(offset, at);
+    if (!copy || !(copy.append.marker || (skipsAborted && copy.partition.getStatus(copy, at) === 'aborted')))
+      return false;
+  }
+  return true;
 }
 
 /** Returns the name of an open transaction's producer, and the step that ends the transaction. */
@@ -171,13 +174,15 @@ function listExternalConsumers(position: Position): Consumer[] {
     const awaitsPartitions = partitions.length === 0 && Boolean(member?.targetAssignment?.length);
     const isJoining = member ? isRebalancing || awaitsPartitions : groupId !== null && used.length === 0;
     const group = member || memberId !== null || isJoining ? membership.group : undefined;
+    // librdkafka leaves a missing topic out of its subscription. A group's leader also requests those of the other members.
+    const subscribed = (member && group?.members.flatMap((each) => each.subscribedTopicNames ?? [])) ?? [];
     return {
       ...reading,
       ...membership,
       group,
       isJoining,
       partitions,
-      topics: topics.length > 0 ? topics : missing,
+      topics: [...topics, ...missing.filter((topic) => !subscribed.includes(topic))],
     };
   });
 }

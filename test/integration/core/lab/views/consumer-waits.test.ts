@@ -29,11 +29,11 @@ async function start() {
       await wait(1);
     },
     /** Starts a program that keeps polling, and gives it time to join. */
-    async consume(config: Config = {}, topic = 'news') {
+    async consume(config: Config = {}, topic = 'news', ...others: string[]) {
       const program = launch();
       const consumer = program.createConsumer(config);
       let isRunning = true;
-      consumer.subscribe([topic]);
+      consumer.subscribe([topic, ...others]);
       const polling = (async () => {
         while (isRunning) await consumer.poll(200);
       })().catch(() => undefined);
@@ -171,6 +171,38 @@ it('blames no other member for a topic that does not exist', async () => {
   reader.kill();
   await wait(2);
   expect(await read()).toEqual(['A silent', 'B missingTopic', 'missingTopic']);
+});
+
+it('names a missing topic beside one that has been read', async () => {
+  const { consume, listWaits } = await start();
+  await consume({ 'allow.auto.create.topics': 'false' }, 'news', 'wether');
+  expect(await listWaits()).toMatchObject([{ name: 'missingTopic', values: { topic: 'wether' } }]);
+});
+
+it('explains a start at the end until a record is delivered, which an aborted one is not', async () => {
+  const { sim, launch, send, consume, wait, listWaits } = await start();
+  await send();
+  await consume({ 'isolation.level': 'read_committed' });
+  for (const [action, name] of [
+    ['abortTransaction', 'startedAtEnd'],
+    ['abortTransaction', 'startedAtEnd'],
+    ['commitTransaction', 'caughtUp'],
+  ] as const) {
+    await sim.settle((await launch().openTransaction('till', 'news'))[action]());
+    await wait(2);
+    expect(await listWaits()).toMatchObject([{ name }]);
+  }
+});
+
+it('waits between its requests for the partitions of a missing topic', async () => {
+  const { sim, lab, launch } = await start();
+  const consumer = launch().createConsumer({ 'allow.auto.create.topics': 'false' });
+  let count = 0;
+  lab.bus.subscribe(({ type, data }) => {
+    if (type === 'frame.exchanged' && data.unknownTopics && ++count === 200) void consumer.close();
+  });
+  await expect(sim.settle(consumer.partitionsFor('nwes'))).rejects.toThrow('in time');
+  expect(count).toBeLessThan(200);
 });
 
 it('names the topic that a surplus member reads, not the largest of its group', async () => {
