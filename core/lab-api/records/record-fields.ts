@@ -29,6 +29,12 @@ const DUMP_METADATA = new Set([
   // Redpanda Console
   ...['compression', 'istransactional', 'keysize', 'valuesize'],
 ]);
+/** A dump has all the fields of one of these lists. */
+const DUMP_SIGNS = [
+  ['offset', 'partition'],
+  ['key', 'value', 'offset'],
+  ['key', 'value', 'timestamp'],
+];
 /** The encodings of which Redpanda Console saves the text as it was sent. */
 const TEXT_ENCODINGS = ['text', 'json', 'xml'];
 
@@ -41,7 +47,8 @@ export function isExported(names: readonly string[]): boolean {
 }
 
 function isDump(names: readonly string[]): boolean {
-  return !isExported(names) && ['offset', 'partition'].every((name) => names.map(toDumpName).includes(name));
+  const known = names.map(toDumpName);
+  return !isExported(names) && DUMP_SIGNS.some((sign) => sign.every((name) => known.includes(name)));
 }
 
 /** Returns why fields with these names describe no record, if so. They are then a value themselves, like an order that has a `value`. */

@@ -164,9 +164,17 @@ describe('dumps of a topic', () => {
     ]);
   });
 
+  test.each(['timestamp', 'offset'])('reads a key and a value that only have a %s', (name) => {
+    expect(readRecords(`{"key":"k","value":"v","${name}":7}`)).toMatchObject({
+      records: [{ key: 'k', value: 'v' }],
+      ignoredFields: [name],
+    });
+  });
+
   test.each([
     '{"partition":"north","offset":3,"value":9,"unit":"mm"}',
     '{"timestamp":1,"value":21.5}',
+    '{"key":"k","timestamp":1,"value":21.5,"unit":"mm"}',
     '{"partition":1,"offset":3}',
   ])('leaves %s a value', (text) => expect(readPairs(text)).toEqual([[null, text]]));
 });
