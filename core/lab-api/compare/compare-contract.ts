@@ -10,6 +10,8 @@ export const COMPARE_VALUES_MAX = 8;
 export const COMPARE_PARTITIONS_MAX = 100;
 /** The highest pace, in records per second. */
 export const COMPARE_RATE_MAX = 100_000;
+/** A round with less than this is over within a few timer ticks, so it is not timed. */
+export const TIMED_MIN = { records: 500, bytes: 512 * 1024, pacedRecords: 20, pacedSeconds: 0.1 };
 /** The value that leaves a setting unset. */
 export const DEFAULT_VALUE = 'default';
 

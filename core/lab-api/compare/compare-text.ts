@@ -45,7 +45,9 @@ const en = {
   unfilledWith:
     'With {names}, there are too few records to fill a batch, so the ratio and the records per batch are left empty.',
   belowPace: 'With {names}, throughput stayed below {rate, number} records per second.',
-  untimed: 'There are too few records to time, so latency and throughput are left empty.',
+  untimed:
+    'There are too few records to time, so latency and throughput are left empty. ' +
+    'To time them, {rate, plural, =0 {use at least {records} records} other {set a rate of at most # records per second}}.',
 
   list: '{records, plural, one {# record} other {# records}}',
   listStart: 'The first {records, number} of {listed, number} records',
@@ -115,7 +117,9 @@ const ko: typeof en = {
   unfilledWith:
     '{names} 사용 시 배치를 채우기에는 레코드가 너무 적어 압축비와 배치당 레코드를 비워 두었습니다.',
   belowPace: '{names} 사용 시 처리량이 초당 {rate, number}개에 미치지 못했습니다.',
-  untimed: '시간을 재기에는 레코드가 너무 적어 지연 시간과 처리량을 비워 두었습니다.',
+  untimed:
+    '시간을 재기에는 레코드가 너무 적어 지연 시간과 처리량을 비워 두었습니다. ' +
+    '시간을 재려면 {rate, plural, =0 {레코드를 {records}개 이상 사용하세요} other {초당 레코드 수를 # 이하로 지정하세요}}.',
 
   list: '레코드 {records, number}개',
   listStart: '레코드 {listed, number}개 중 처음 {records, number}개',

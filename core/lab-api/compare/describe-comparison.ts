@@ -2,7 +2,13 @@
 import { formatMessage } from '#core/base/format-message.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import type { ScenarioLanguage } from '../views/scenario-text.ts';
-import { COMPARE_PRESETS, type CompareRow, type CompareView, DEFAULT_VALUE } from './compare-contract.ts';
+import {
+  COMPARE_PRESETS,
+  type CompareRow,
+  type CompareView,
+  DEFAULT_VALUE,
+  TIMED_MIN,
+} from './compare-contract.ts';
 import { COMPARE_TEXT, type CompareTextKey } from './compare-text.ts';
 import { listRowsBelowPace, type RankedRow, type Ranking, rankRows } from './rank-rows.ts';
 
@@ -126,7 +132,7 @@ function conclude(writer: Writer): readonly string[] {
   });
   const stored = rows.filter(({ failed }) => failed === 0);
   const unfilled = stored.filter(({ ratio }) => ratio === null).map((row) => ({ row }));
-  const untimed = stored.some(({ latencyMs }) => latencyMs === null) ? [say('untimed')] : [];
+  const untimed = stored.some(({ latencyMs }) => latencyMs === null) ? [describeUntimed(writer)] : [];
   const slow = listRowsBelowPace(view).map((row) => ({ row }));
   const belowPace = slow.length > 0 ? [say('belowPace', { names: name(...slow), rate: view.plan.rate })] : [];
   // The sizes of a few records say nothing about those of full batches, so they get no verdict.
@@ -161,20 +167,29 @@ function conclude(writer: Writer): readonly string[] {
   ];
 }
 
+/** Returns the highest rate at which a workload is timed, or undefined if it has too few records for any. */
+function findTimedRateMax({ workload: { records } }: CompareView): number | undefined {
+  return records < TIMED_MIN.pacedRecords ? undefined : Math.floor(records / TIMED_MIN.pacedSeconds);
+}
+
+function describeUntimed({ view, say }: Writer): string {
+  return say('untimed', { rate: findTimedRateMax(view) ?? 0, records: TIMED_MIN.pacedRecords });
+}
+
 /** Returns what the user must know about keys, and what to change if the workload hides the setting's effect. */
 function advise({ view, say }: Writer, rankings: readonly Ranking[]): readonly string[] {
   const { plan, workload } = view;
-  const rate = COMPARE_PRESETS.get(plan.setting)?.rate;
+  const rate = Math.min(COMPARE_PRESETS.get(plan.setting)?.rate ?? 0, findTimedRateMax(view) ?? 0);
   const isBatchingClear = rankings.some(({ metric, worst }) => metric === 'batches' && worst);
   const applies = {
     ignoresKeys:
       workload.keyed > 0 &&
       listValues(view, 'partitioner.class').some((name) => name?.endsWith('RoundRobinPartitioner')),
     removeKeys: plan.setting === 'partitioner.class' && classifyKeys(view) === 'all',
-    setRate: plan.rate === 0 && Boolean(rate),
+    setRate: plan.rate === 0 && rate > 0,
     removeRate: plan.rate > 0 && plan.setting === 'batch.size' && !isBatchingClear,
   };
-  return listApplicable(applies).map((key) => say(key, { setting: plan.setting, rate: rate ?? 0 }));
+  return listApplicable(applies).map((key) => say(key, { setting: plan.setting, rate }));
 }
 
 function listValues({ plan, config }: CompareView, key: string): readonly (string | undefined)[] {

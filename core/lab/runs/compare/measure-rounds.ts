@@ -1,7 +1,12 @@
 /** Runs the rounds of a comparison, and turns them into its rows. */
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Clock } from '#core/base/clock.ts';
-import type { ComparePlan, CompareRow, CompareView } from '#core/lab-api/compare/compare-contract.ts';
+import {
+  type ComparePlan,
+  type CompareRow,
+  type CompareView,
+  TIMED_MIN,
+} from '#core/lab-api/compare/compare-contract.ts';
 import { rankRows } from '#core/lab-api/compare/rank-rows.ts';
 import type { MetricName, RunMetrics } from '../benchmarks/benchmark-results.ts';
 import type { Variant } from '../benchmarks/run-benchmark.ts';
@@ -11,8 +16,6 @@ import { computeMedianInterval, computeSummaryStats } from '../benchmarks/summar
 const ROUNDS = { step: 5, budgetMs: 10_000 };
 /** More rounds are run while a larger difference than this could be missed. */
 const MISSED_PERCENT_MAX = 15;
-/** A round with less than this is over within a few timer ticks. */
-const TIMED_MIN = { records: 500, bytes: 512 * 1024, pacedRecords: 20, pacedSeconds: 0.1 };
 
 type Setup = Pick<CompareView, 'plan' | 'workload'>;
 

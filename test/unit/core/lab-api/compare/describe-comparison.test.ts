@@ -119,6 +119,17 @@ describe('the conclusion', () => {
       expect.stringContaining('too few records to time'),
     ]);
   });
+
+  test.each([
+    [50, 1_000, /set a rate of at most 500 /],
+    [50, 0, /a rate such as 500 .+ at most 500 /],
+    [19, 1_000, /use at least 20 records/],
+  ])('says how to time %i records at a rate of %i', (records, rate, expected) => {
+    const rows = ['0', '100'].map((value) => createRow(value, { latencyMs: null, recordsPerSecond: null }));
+    const view = createView('linger.ms', rows);
+    const small = { ...view, plan: { ...view.plan, rate }, workload: { ...view.workload, records } };
+    expect(describeComparison(small, 'en').findings.join(' ')).toMatch(expected);
+  });
 });
 
 describe('a comparison of partitioners', () => {
