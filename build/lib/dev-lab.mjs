@@ -10,8 +10,6 @@ const DATA_DIRECTORY = 'node_modules/.cache/fencepost-dev';
 /** Starts the lab and resolves once it accepts connections. If it fails to start, `token` is empty. */
 export async function startLab(uiPort) {
   const args = [
-    '--import',
-    'tsx',
     'core/cli/main.ts',
     'lab',
     '--no-open',

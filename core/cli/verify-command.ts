@@ -52,7 +52,7 @@ const SHARED_STATE_HINT =
 export function runVerify(command: readonly string[], args: VerifyArguments): Promise<number> {
   const search = {
     ...parseSearchOptions(args),
-    isExample: command.includes(resolveChildProgram('example').path),
+    isExample: command.includes(resolveChildProgram('example')),
   };
   if (args.database === undefined && command.some((word) => /\{database(-port)?\}/.test(word)))
     throw new UsageError('{database} and {database-port} need --database HOST:PORT');

@@ -1,11 +1,10 @@
-import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { spawn as crossSpawn } from 'cross-spawn';
-import which from 'which';
+import { spawn } from 'cross-spawn';
 import { MessageError } from '#core/base/message.ts';
 import type { Network } from '#core/base/network.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
@@ -118,9 +117,6 @@ export class ApplicationHost implements VerifyHost {
   async launch({ placeholders, directory, onLine }: ApplicationLaunch): Promise<ApplicationProcess> {
     const { bootstrap } = placeholders;
     const [program = '', ...args] = this.#command.map((word) => fillPlaceholders(word, placeholders));
-    // cross-spawn would pass a missing program to cmd.exe, which starts and then fails like an application.
-    if (process.platform === 'win32' && (await which(program, { nothrow: true })) === null)
-      throw new SetupError(verifyMessage('verify.error.notFound', { program }));
     const { ELECTRON_RUN_AS_NODE, JAVA_TOOL_OPTIONS = '', ...inherited } = process.env;
     const env = {
       PYTHONUNBUFFERED: '1',
@@ -160,10 +156,8 @@ export class ApplicationHost implements VerifyHost {
   ): Promise<ApplicationProcess> {
     await this.#watchdog.ensureStarted();
     const tagPath = `${this.#root}/${++this.#spawnCount}`;
-    // On Windows, cross-spawn runs batch files such as npm and mvn, but takes a shell's exit status 1 for a missing program.
-    const start = options.shell ? spawn : crossSpawn;
     // Some applications run until their standard input ends. A brief command must not wait for it, as at a password prompt.
-    const child = start(program, args, {
+    const { child, osPid } = await startProgram(program, args, {
       ...options,
       // The output is read as UTF-8, but on Windows, Python writes to a pipe in the ANSI code page.
       env: { ...options.env, PYTHONIOENCODING: 'utf-8', [PROCESS_TAG]: createProcessTag(tagPath) },
@@ -171,15 +165,6 @@ export class ApplicationHost implements VerifyHost {
       detached: this.hasSignals,
       windowsHide: true,
     });
-    const { pid: osPid } = child;
-    if (osPid === undefined) {
-      const [{ code }] = await once(child, 'error');
-      throw new SetupError(
-        code === 'ENOENT'
-          ? verifyMessage('verify.error.notFound', { program })
-          : verifyMessage('verify.error.notStarted', { program, code }),
-      );
-    }
     this.#watchdog.watch(-osPid);
     readOutput(child, onLine, isBrief ? COMMAND_OUTPUT_LIMITS.characters : undefined);
     let hasExited = false;
@@ -215,6 +200,24 @@ export class ApplicationHost implements VerifyHost {
         else signalTaggedProcesses(tagPath, name, osPid);
       },
     };
+  }
+}
+
+/** @throws SetupError if the program cannot be started. */
+async function startProgram(program: string, args: readonly string[], options: SpawnOptions) {
+  try {
+    // Unlike Node, cross-spawn runs Windows batch files such as npm and mvn. It throws for a word that cmd.exe would misread.
+    const child = spawn(program, args, options);
+    if (child.pid !== undefined) return { child, osPid: child.pid };
+    const [error] = await once(child, 'error');
+    throw error;
+  } catch (error) {
+    const { code = '', errno, message } = error as NodeJS.ErrnoException;
+    throw new SetupError(
+      code === 'ENOENT'
+        ? verifyMessage('verify.error.notFound', { program })
+        : verifyMessage('verify.error.notStarted', { program, code: errno === undefined ? message : code }),
+    );
   }
 }
 

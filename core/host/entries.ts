@@ -3,12 +3,6 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** A program and the arguments that Node needs to run it. */
-export interface ChildProgram {
-  readonly path: string;
-  readonly execArgv: readonly string[];
-}
-
 /** Directory of this module: dist/ when bundled, otherwise core/host/. */
 const moduleDirectory = dirname(fileURLToPath(import.meta.url));
 const isBundle = !existsSync(join(moduleDirectory, 'entries.ts'));
@@ -25,13 +19,12 @@ const SOURCES = {
 } as const;
 
 /**
- * Returns the program to start for a child process. When running from sources, `FENCEPOST_BUNDLES` may name a directory of
+ * Returns the path of the program to start for a child process. When running from sources, `FENCEPOST_BUNDLES` may name a directory of
  * current bundles, which start much faster than the TypeScript sources.
  */
-export function resolveChildProgram(name: keyof typeof SOURCES): ChildProgram {
+export function resolveChildProgram(name: keyof typeof SOURCES): string {
   const bundles = isBundle ? moduleDirectory : process.env['FENCEPOST_BUNDLES'];
-  if (bundles !== undefined) return { path: join(bundles, `${name}.cjs`), execArgv: [] };
-  return { path: join(moduleDirectory, SOURCES[name]), execArgv: ['--import', 'tsx'] };
+  return bundles === undefined ? join(moduleDirectory, SOURCES[name]) : join(bundles, `${name}.cjs`);
 }
 
 /** Returns the path of a file or directory in dist/. */

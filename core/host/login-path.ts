@@ -28,9 +28,8 @@ export function mergePaths(inherited: string, login: string): string {
  */
 export function readLoginPath(): Promise<string> {
   return new Promise((resolve, reject) => {
-    const { path, execArgv } = resolveChildProgram('login');
-    const child = fork(path, {
-      execArgv: [...execArgv],
+    const child = fork(resolveChildProgram('login'), {
+      execArgv: [],
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
       detached: true,

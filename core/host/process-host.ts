@@ -10,7 +10,7 @@ import type {
   ProcessListener,
 } from '#core/lab/clients/producers/launcher.ts';
 import { readProcessState } from '#core/platform/node/process-info.ts';
-import { type ChildProgram, resolveChildProgram } from './entries.ts';
+import { resolveChildProgram } from './entries.ts';
 import { splitLines } from './line-splitter.ts';
 import { Watchdog } from './watchdog.ts';
 
@@ -21,7 +21,8 @@ const STATE_TIMEOUT_MS = 1_000;
 const CLOSE_TIMEOUT_MS = 2_000;
 
 export interface ProcessHostOptions {
-  readonly program?: ChildProgram;
+  /** The path of the program to run instead of the producer. */
+  readonly program?: string;
   readonly pauseMethod?: 'signal' | 'pipe';
 }
 
@@ -34,7 +35,7 @@ export interface ProcessHostOptions {
  */
 export class ProcessHost implements ProcessLauncher {
   readonly pauseMethod: 'signal' | 'pipe';
-  readonly #program: ChildProgram;
+  readonly #program: string;
   readonly #running = new Set<ForkedProcess>();
   readonly #watchdog = new Watchdog();
   #isClosed = false;
@@ -49,8 +50,8 @@ export class ProcessHost implements ProcessLauncher {
     if (this.#isClosed) throw Object.assign(new Error('The lab is closing.'), { code: 'ECANCELED' });
     // A running child exits with the lab by itself, so only a pause has to wait for the watchdog.
     const guarded = this.#watchdog.ensureStarted();
-    const child = fork(this.#program.path, [], {
-      execArgv: [...this.#program.execArgv],
+    const child = fork(this.#program, [], {
+      execArgv: [],
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       stdio: ['ignore', 'pipe', 'pipe', 'pipe', 'ipc'],
     });

@@ -77,9 +77,8 @@ export class ProcessScanWorker implements ScanWorker {
   }
 
   #start(): ChildProcess {
-    const { path, execArgv } = resolveChildProgram('scan');
-    const child = fork(path, [], {
-      execArgv: [...execArgv, `--max-old-space-size=${HEAP_MB_MAX}`],
+    const child = fork(resolveChildProgram('scan'), [], {
+      execArgv: [`--max-old-space-size=${HEAP_MB_MAX}`],
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

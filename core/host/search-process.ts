@@ -24,9 +24,8 @@ export type SearchUpdate = { readonly report: VerifyReport } | { readonly failur
 
 /** Returns a host whose searches and examples run on this process's executable, which may be Electron. */
 export function createSearchHost(): SearchHost {
-  const example = resolveChildProgram('example');
   return {
-    exampleCommand: [process.execPath, ...example.execArgv, example.path],
+    exampleCommand: [process.execPath, resolveChildProgram('example')],
     formatCommandLine,
     createDirectory() {
       const path = createTemporaryDirectory('pack');
@@ -37,12 +36,11 @@ export function createSearchHost(): SearchHost {
 }
 
 async function runSearch({ args, directory, signal, onReport }: SearchRun): Promise<void> {
-  const { path, execArgv } = resolveChildProgram('cli');
-  const child = fork(path, ['verify', ...args], {
+  const child = fork(resolveChildProgram('cli'), ['verify', ...args], {
     cwd: directory,
     // On macOS, Electron would fork its helper. The search runs only its own executable as Node.js, and the examples need that.
     execPath: process.execPath,
-    execArgv: [...execArgv],
+    execArgv: [],
     env: { ...(await resolveUserEnvironment()), ELECTRON_RUN_AS_NODE: '1' },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });

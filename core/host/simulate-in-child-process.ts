@@ -6,9 +6,8 @@ import { resolveChildProgram } from './entries.ts';
 
 /** Answers a question in a process of its own, so that the lab and its clients keep running. That process writes no file. */
 export const simulateInChildProcess: Simulator = (question, signal) => {
-  const { path, execArgv } = resolveChildProgram('simulation');
-  const child = fork(path, [], {
-    execArgv: [...execArgv],
+  const child = fork(resolveChildProgram('simulation'), [], {
+    execArgv: [],
     env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

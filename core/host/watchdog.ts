@@ -54,16 +54,12 @@ export class Watchdog {
 
   #spawn(): void {
     // Detached, so that a signal to the lab's process group does not kill the watchdog.
-    const child = spawn(
-      process.execPath,
-      [...this.#program.execArgv, this.#program.path, ...this.#directories],
-      {
-        stdio: ['pipe', 'pipe', 'ignore'],
-        env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
-        detached: true,
-        windowsHide: true,
-      },
-    );
+    const child = spawn(process.execPath, [this.#program, ...this.#directories], {
+      stdio: ['pipe', 'pipe', 'ignore'],
+      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+      detached: true,
+      windowsHide: true,
+    });
     this.#process = child;
     child.unref();
     unref(child.stdin);

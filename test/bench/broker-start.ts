@@ -2,7 +2,7 @@
  * Measures a broker's start-up time and idle memory. Each round starts a new process on a new data directory. Run after
  * `npm run build`:
  *
- *   npx tsx test/bench/broker-start.ts [--rounds 5]
+ *   node test/bench/broker-start.ts [--rounds 5]
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -3,7 +3,7 @@
  * transaction per second, and the response time of Kill while `kafka-producer-perf-test` runs. At that rate it also measures the CPU use
  * on the Course. Linux only.
  *
- *   npx tsx test/bench/sandbox-cpu.ts [--checkout DIR] [--kafka-libs DIR] [--seconds 20]
+ *   node test/bench/sandbox-cpu.ts [--checkout DIR] [--kafka-libs DIR] [--seconds 20]
  *
  * `--kafka-libs` is the folder of Kafka's jars. Without it, Kill is not measured.
  */
@@ -110,7 +110,6 @@ async function measureCpu(label: string, root: number, callLab: CallLab): Promis
 
 /** Returns the time in ms from an input event to the end of the first frame in which the expression `condition` is true. */
 async function timeInput(page: Page, condition: string, input: () => Promise<void>): Promise<number> {
-  // A string, because tsx adds a helper to named functions that the page lacks.
   await page.evaluate(`void (globalThis.inputMs = new Promise((resolve) => addEventListener('click', ({ timeStamp }) => {
     requestAnimationFrame(function poll() {
       if (${condition}) setTimeout(() => resolve(performance.now() - timeStamp));

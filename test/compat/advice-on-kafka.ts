@@ -1,7 +1,7 @@
 /**
  * Runs each piece of advice under its fault on Apache Kafka, once as advised and once without it. Exits with 1 on failure.
  *
- *   npx tsx test/compat/advice-on-kafka.ts [--bootstrap 127.0.0.1:PORT] [PART OF A CHECK'S NAME…]
+ *   node test/compat/advice-on-kafka.ts [--bootstrap 127.0.0.1:PORT] [PART OF A CHECK'S NAME…]
  *
  * `--bootstrap` names a throwaway broker with the settings below, instead of starting one. It needs POSIX signals.
  */

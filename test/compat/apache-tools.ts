@@ -2,7 +2,7 @@
  * Runs Apache Kafka's CLI tools against both Apache Kafka and Fencepost, and compares exit codes and output. Prints
  * each difference and a summary table. Exits with 1 on an unexpected difference.
  *
- *   npx tsx test/compat/apache-tools.ts [--area NAME] [--only PATTERN] [--port 19260]
+ *   node test/compat/apache-tools.ts [--area NAME] [--only PATTERN] [--port 19260]
  *     [--broker 'node dist/cli.cjs']
  *
  * The areas (topics, groups, group-settings, transactions) are independent, but

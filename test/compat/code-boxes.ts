@@ -2,7 +2,7 @@
  * Copies every code box of the course, compiles it with the current and an older client, and runs it on a default lab and on Apache
  * Kafka. Exits with 1 on failure.
  *
- *   npx tsx test/compat/code-boxes.ts [PART OF A CHECK'S NAME…]
+ *   node test/compat/code-boxes.ts [PART OF A CHECK'S NAME…]
  *
  * The lessons share their topics, as they do for a learner. It needs POSIX signals.
  */

@@ -2,7 +2,7 @@
  * Writes the same records to Apache Kafka and to Fencepost, compacts both at the same points, and compares the
  * remaining files and batches, ignoring timestamps. Prints one line per topic and round. Exits with 1 on a difference.
  *
- *   npx tsx test/compat/compaction-like-kafka.ts --reference 127.0.0.1:9092,/var/kafka \
+ *   node test/compat/compaction-like-kafka.ts --reference 127.0.0.1:9092,/var/kafka \
  *     --subject 127.0.0.1:9192,/tmp/data [--only TOPIC] [--dump-log COMMAND] [--save DIRECTORY]
  *
  * Each broker is given as `HOST:PORT,DATA_DIRECTORY`. Both must be local, use a short `log.cleaner.backoff.ms` and not

@@ -2,7 +2,7 @@
  * Runs a full fault search of each program in docs/examples, with the settings that the course's last page fills in. Exits with 1 unless
  * all pass, and then keeps their reports.
  *
- *   npx tsx test/compat/examples-in-verify.ts [PROJECT…]
+ *   node test/compat/examples-in-verify.ts [PROJECT…]
  *
  * It needs `curl` and `sqlite3`.
  */

@@ -1,7 +1,7 @@
 /**
  * Shows that Spring's default listener loses records on Apache Kafka, as `fencepost verify` reports. Exits with 1 on failure.
  *
- *   npx tsx test/compat/examples-on-kafka.ts [CHECK…]
+ *   node test/compat/examples-on-kafka.ts [CHECK…]
  *
  * It needs POSIX signals.
  */

@@ -2,7 +2,7 @@
  * Checks a snapshot's `frames.pcap` with tshark. Each request and response in the timeline must decode with the same
  * API key and correlation ID in the recorded packet, without TCP errors. Exits with 1 on a difference.
  *
- *   npx tsx test/compat/frames-in-tshark.ts [SNAPSHOT]
+ *   node test/compat/frames-in-tshark.ts [SNAPSHOT]
  *
  * Without SNAPSHOT, one is exported from a small lab. Skipped if tshark is not installed.
  */

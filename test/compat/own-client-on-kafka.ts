@@ -1,7 +1,7 @@
 /**
  * Tests Fencepost's client against a running Kafka cluster. Prints one line per check and exits with 1 if any fails.
  *
- *   npx tsx test/compat/own-client-on-kafka.ts --bootstrap 127.0.0.1:9092 [--only PATTERN]
+ *   node test/compat/own-client-on-kafka.ts --bootstrap 127.0.0.1:9092 [--only PATTERN]
  *
  * Expectations follow the transaction version that the cluster advertises.
  */

@@ -2,7 +2,7 @@
  * Produces with Fencepost's client while its broker is killed and restarted. Checks that no acknowledged record is
  * lost, duplicated or reordered, and that committed transactions are complete. Exits with 1 on failure.
  *
- *   npx tsx test/compat/own-client-through-restarts.ts [--port 19199] [--restarts 3]
+ *   node test/compat/own-client-through-restarts.ts [--port 19199] [--restarts 3]
  */
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
@@ -18,7 +18,7 @@ const { values: args } = parseArgs({
 });
 
 function startBroker(directory: string): Promise<ChildProcess> {
-  const command = ['--import', 'tsx', 'core/cli/main.ts', 'broker', '--port', args.port, '--data', directory];
+  const command = ['core/cli/main.ts', 'broker', '--port', args.port, '--data', directory];
   const broker = spawn(process.execPath, command, { stdio: ['ignore', 'pipe', 'inherit'] });
   return new Promise((resolve, reject) => {
     broker.stdout?.on('data', () => resolve(broker));

@@ -3,7 +3,7 @@
  * Checks that they share the partitions, that each record is consumed once, and that Fencepost's takes over when Java's
  * leaves. Requires Java 25, and Maven on the first run.
  *
- *   npx tsx test/compat/own-client-with-java.ts --bootstrap 127.0.0.1:9092
+ *   node test/compat/own-client-with-java.ts --bootstrap 127.0.0.1:9092
  */
 import { parseArgs } from 'node:util';
 import { assertEqual, CheckFailed, CompatHarness } from './own-client/compat-harness.ts';

@@ -1,7 +1,7 @@
 /**
  * Records what real Java consumers do, as fixtures in test/fixtures/consumer-parity. Needs Java 25, and Maven the first time.
  *
- *   npx tsx test/compat/record-consumer-parity.ts [assignments] [protocols]
+ *   node test/compat/record-consumer-parity.ts [assignments] [protocols]
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { recordAssignments } from './consumer-parity/record-assignments.ts';

@@ -1,7 +1,7 @@
 /**
  * Records what real Java producers do, as fixtures in test/fixtures/producer-parity. Needs Java 25, and Maven the first time.
  *
- *   npx tsx test/compat/record-producer-parity.ts [settings] [consumers] [keys] [other-keys] [properties] [tables]
+ *   node test/compat/record-producer-parity.ts [settings] [consumers] [keys] [other-keys] [properties] [tables]
  *     [course-keys] [jaas] [consumer-jaas]
  *
  * `other-keys` and `course-keys` need clients of other languages: see producer-parity/record-keys.ts.

@@ -1,7 +1,7 @@
 /**
  * Records the sample log directory on Apache Kafka. It needs a JDK and Maven, and replaces core/host/sample.
  *
- *   npx tsx test/compat/record-sample.ts
+ *   node test/compat/record-sample.ts
  *
  * - `orders-0`: interleaved transactions, of which an aborted one spans two segments.
  * - `orders-1`: a transaction timeout and a fenced producer.

@@ -3,7 +3,7 @@
  * test/support/client/transaction-scripts.ts, then repeats them with Fencepost's producer. Prints any differences and exits
  * with 1.
  *
- *   npx tsx test/compat/record-transaction-sequences.ts --port P --transaction-version 1|2 [--write]
+ *   node test/compat/record-transaction-sequences.ts --port P --transaction-version 1|2 [--write]
  *
  * Kafka must listen on P, advertise P + 2 (this program's proxy) and
  * set `transaction.abort.timed.out.transaction.cleanup.interval.ms=200`. `--write` updates the fixture.

@@ -2,7 +2,7 @@
  * Runs the scenarios in test/wire against Apache Kafka and records the responses in test/fixtures/wire. Each runs twice
  * and is recorded only if both runs agree.
  *
- *   npx tsx test/compat/record-wire.ts --port 9092 --transaction-version 2 [--only PATTERN]
+ *   node test/compat/record-wire.ts --port 9092 --transaction-version 2 [--only PATTERN]
  *       --stop 'COMMAND' --kill 'COMMAND' --boot 'COMMAND'
  *
  * The commands stop, kill and start the broker, and must block until done. The broker needs each scenario's `config`.

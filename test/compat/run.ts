@@ -57,7 +57,7 @@ async function runNode(args: readonly string[], env = process.env): Promise<Resu
 }
 
 function runScript(name: string, ...args: string[]): Promise<Result> {
-  return runNode(['--import', 'tsx', `test/compat/${name}.ts`, ...args]);
+  return runNode([`test/compat/${name}.ts`, ...args]);
 }
 
 function runExamples(script: string): Promise<Result> {

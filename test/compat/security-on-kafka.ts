@@ -2,7 +2,7 @@
  * Starts Apache Kafka with TLS, SASL and an authorizer, and checks connections, re-authentication and missing
  * permissions. Exits with 1 if a check fails.
  *
- *   npx tsx test/compat/security-on-kafka.ts
+ *   node test/compat/security-on-kafka.ts
  */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';

@@ -7,7 +7,7 @@
  * SIGKILL, while the lab's broker is down, with a topic filter, with deleted records, with redaction, on three brokers after failovers, and with
  * prepared transactions whose markers Kafka must write.
  *
- *   npx tsx test/compat/snapshots-on-kafka.ts [--only NAME] [--port 22500] [--seed 1]
+ *   node test/compat/snapshots-on-kafka.ts [--only NAME] [--port 22500] [--seed 1]
  *
  * The seed varies the number and size of records.
  */

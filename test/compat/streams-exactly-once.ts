@@ -3,7 +3,7 @@
  * it is killed three times and the broker once. A read_committed consumer must receive each sum once, in order. Exits
  * with 1 on failure.
  *
- *   npx tsx test/compat/streams-exactly-once.ts [--records 20000] [--port 19270] [--transaction-version 2]
+ *   node test/compat/streams-exactly-once.ts [--records 20000] [--port 19270] [--transaction-version 2]
  *     [--broker 'node dist/cli.cjs']
  */
 import type { ChildProcess } from 'node:child_process';

@@ -10,7 +10,7 @@ import { repositoryPath } from './system/files.ts';
 const child = repositoryPath('test/support/beating-child.mjs');
 const spawned: ChildProcess[] = [];
 subscribe('child_process', (message) => spawned.push((message as { process: ChildProcess }).process));
-const host = new ProcessHost({ program: { path: child, execArgv: [] } });
+const host = new ProcessHost({ program: child });
 const listener = { onMessage: () => undefined, onLine: () => undefined, onExit: () => undefined };
 const running = await host.launch(listener);
 const paused = await host.launch(listener);

@@ -9,7 +9,7 @@ export type Command = readonly [program: string, ...args: string[]];
 /** Returns the command that runs Fencepost's consumer. See member-process.ts. */
 export function buildMemberCommand(config: { readonly [key: string]: string }, topic: string): Command {
   const program = fileURLToPath(new URL('member-process.ts', import.meta.url));
-  return [process.execPath, '--import', 'tsx', program, JSON.stringify(config), topic];
+  return [process.execPath, program, JSON.stringify(config), topic];
 }
 
 /** Starts a member and parses its output: `ready N` reports an assignment, and any other line is a committed value. */

@@ -125,7 +125,7 @@ export async function createCompactedTopic(subject: KafkaSubject, name: string):
 export async function spawnBroker(data: string, port: number): Promise<ChildProcess> {
   const child = spawn(
     process.execPath,
-    ['--import', 'tsx', 'core/cli/main.ts', 'broker', '--port', String(port), '--data', data],
+    ['core/cli/main.ts', 'broker', '--port', String(port), '--data', data],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   );
   await once(child.stdout, 'data');

@@ -7,7 +7,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { createSocketTransport } from '#core/host/loopback-host.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { CLI_ARGS } from '../system/cli.ts';
+import { CLI_PATH } from '../system/cli.ts';
 import { toNativePath } from '../system/files.ts';
 import { LabUser } from './lab-user.ts';
 
@@ -19,7 +19,7 @@ export async function launchKillableLab(data: string, temporary: string) {
   const folder = toNativePath(temporary);
   const child = spawn(
     process.execPath,
-    [...CLI_ARGS, 'lab', '--no-open', '--json', '--port', '0', '--data', data],
+    [CLI_PATH, 'lab', '--no-open', '--json', '--port', '0', '--data', data],
     {
       env: { ...process.env, TMPDIR: folder, TEMP: folder, TMP: folder },
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],

@@ -1,7 +1,7 @@
 /**
  * Uses this checkout as a user would, and stores what it wrote in `test/fixtures/releases/<version>`. See the README there.
  *
- *   npx tsx test/support/lab/record-release.ts
+ *   node test/support/lab/record-release.ts
  */
 
 import { execFileSync } from 'node:child_process';

@@ -12,7 +12,7 @@ import { removeRecursively } from '#core/platform/node/remove.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
-import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
 import {
   copyRecursively,
   createTestDirectory,
@@ -35,7 +35,7 @@ afterEach(async () => {
 });
 
 function start(...args: readonly string[]) {
-  const child = spawn(process.execPath, [...CLI_ARGS, 'broker', ...args]);
+  const child = spawn(process.execPath, [CLI_PATH, 'broker', ...args]);
   running.push(child);
   const output = { out: '', err: '' };
   child.stdout.on('data', (chunk) => {
@@ -119,7 +119,7 @@ describe('logs that Fencepost did not create', { timeout: TIMEOUT_MS }, () => {
     const cwd = `${directory}/received`;
     await runCli('open', `${directory}/logs.fence`, '--extract', cwd);
     const [commands] = /^LOGS_COPY=[^`]+/m.exec(fs.readFileSync(`${cwd}/README.md`, 'utf8')) ?? [];
-    const fencepost = `fencepost() { exec ${formatCommandLine([process.execPath, ...CLI_ARGS])} "$@"; }`;
+    const fencepost = `fencepost() { exec ${formatCommandLine([process.execPath, CLI_PATH])} "$@"; }`;
     // Run from its sources, the command finds its loader only in the repository.
     fs.symlinkSync(path.resolve('node_modules'), `${cwd}/node_modules`);
     const shell = spawn('/bin/sh', ['-c', `${fencepost}\n${commands}`], { cwd });

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { join } from 'pathe';
 import { afterAll, expect, test, vi } from 'vitest';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
 import { createTestDirectory } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
@@ -39,9 +39,8 @@ test('leaves no files after Ctrl+C', async (context) => {
   const temporary = join(directory, 'tmp');
   fs.mkdirSync(temporary);
   const list = () => fs.readdirSync(temporary).filter((name) => name.startsWith('fencepost-'));
-  const child = spawn(process.execPath, [...CLI_ARGS, ...COMMAND, '--rate', '100'], {
-    // The watchdog outlives the command, and would write tsx's cache while the folder is being removed.
-    env: { ...process.env, TMPDIR: temporary, TSX_DISABLE_CACHE: '1' },
+  const child = spawn(process.execPath, [CLI_PATH, ...COMMAND, '--rate', '100'], {
+    env: { ...process.env, TMPDIR: temporary },
   });
   await vi.waitUntil(() => list().some((name) => name.startsWith('fencepost-broker')), 60_000);
   child.kill('SIGINT');

@@ -2,13 +2,13 @@ import { spawn } from 'node:child_process';
 import { join } from 'pathe';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
 import { createTestDirectory } from '../../../support/system/files.ts';
 
 async function runDemo(
   ...args: readonly string[]
 ): Promise<{ readonly status: number | null; readonly out: string }> {
-  const child = spawn(process.execPath, [...CLI_ARGS, 'demo', ...args]);
+  const child = spawn(process.execPath, [CLI_PATH, 'demo', ...args]);
   let out = '';
   child.stdout.on('data', (chunk) => {
     out += chunk;

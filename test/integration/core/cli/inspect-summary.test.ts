@@ -4,12 +4,12 @@ import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { LogHarness } from '../../../support/log-harness.ts';
-import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { CLI_PATH } from '../../../support/system/cli.ts';
 
 const LOG_DIRS = 'test/fixtures/log-dirs';
 
 async function runSummary(...args: readonly string[]): Promise<string> {
-  const program = [...CLI_ARGS, 'inspect', '--summary', ...args];
+  const program = [CLI_PATH, 'inspect', '--summary', ...args];
   return (await promisify(execFile)(process.execPath, program)).stdout;
 }
 

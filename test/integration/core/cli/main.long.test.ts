@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { findTerminalResponse } from '../../../../electron/command-line.ts';
-import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
 import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
@@ -69,7 +69,7 @@ describe('unwritable standard output', { timeout: 60_000 }, () => {
   ] as const)('fails %s with a one-line error', async ([, args], context) => {
     requireFeature(context, 'fullDevice');
     const full = fs.openSync('/dev/full', 'w');
-    const child = spawn(process.execPath, [...CLI_ARGS, ...args], {
+    const child = spawn(process.execPath, [CLI_PATH, ...args], {
       stdio: ['ignore', full, 'pipe'],
     });
     fs.closeSync(full);

@@ -12,7 +12,7 @@ import { A, startShop } from '../../../support/lab/shop-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
 import { RecipeUser } from '../../../support/recipes/recipe-user.ts';
 import { sample } from '../../../support/sample.ts';
-import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 interface Report {
@@ -147,7 +147,7 @@ it("prints the file's text without escapes, and leaves no files after Ctrl+C", a
   const file = await driver.export({ story: { title: 'Talk\x1b[2J\nforged', description: '', notes: [] } });
   const temporary = join(driver.folder, 'tmp');
   fs.mkdirSync(temporary);
-  const child = spawn(process.execPath, [...CLI_ARGS, 'rerun', file], {
+  const child = spawn(process.execPath, [CLI_PATH, 'rerun', file], {
     env: { ...process.env, TMPDIR: temporary },
   });
   const closed = once(child, 'close');

@@ -2,13 +2,13 @@ import { spawn } from 'node:child_process';
 import { join } from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { CLI_PATH } from '../../../support/system/cli.ts';
 import { createTestDirectory } from '../../../support/system/files.ts';
 
 function fencepost(
   ...args: readonly string[]
 ): Promise<{ readonly status: number | null; readonly out: string }> {
-  const child = spawn(process.execPath, [...CLI_ARGS, ...args]);
+  const child = spawn(process.execPath, [CLI_PATH, ...args]);
   let out = '';
   child.stdout.on('data', (chunk) => {
     out += chunk;

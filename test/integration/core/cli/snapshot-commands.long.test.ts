@@ -13,7 +13,7 @@ import { join } from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { CLI_PATH } from '../../../support/system/cli.ts';
 import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
@@ -22,7 +22,7 @@ const data = 'test/fixtures/log-dirs/txn-basic/data';
 function fencepost(
   ...args: readonly string[]
 ): Promise<{ readonly status: number | null; readonly out: string; readonly err: string }> {
-  const child = spawn(process.execPath, [...CLI_ARGS, ...args]);
+  const child = spawn(process.execPath, [CLI_PATH, ...args]);
   let out = '';
   let err = '';
   child.stdout.on('data', (chunk) => {

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { join } from 'pathe';
 import { afterAll, expect, test } from 'vitest';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { CLI_PATH } from '../../../support/system/cli.ts';
 import { createTestDirectory } from '../../../support/system/files.ts';
 
 const NOT_UTF8 = 'it is not UTF-8 text; in Notepad';
@@ -18,7 +18,7 @@ function run(command: string, input: Buffer): string {
   const args = command.split(' ').map((word) => (/^a\./.test(word) ? join(directory, word) : word));
   if (args.at(-1) !== '-') fs.writeFileSync(args.at(-1) ?? '', input);
   if (args[0] === 'verify') args.push('--', 'unused');
-  return spawnSync(process.execPath, [...CLI_ARGS, ...args], { input }).output.join('');
+  return spawnSync(process.execPath, [CLI_PATH, ...args], { input }).output.join('');
 }
 
 test.each([

@@ -19,7 +19,7 @@ interface LabProcesses {
 async function startLab(
   ending: string,
 ): Promise<{ readonly parent: ChildProcess; readonly family: LabProcesses }> {
-  const parent = spawn(process.execPath, ['--import', 'tsx', lab, ending], {
+  const parent = spawn(process.execPath, [lab, ending], {
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   const [line] = (await once(parent.stdout ?? parent, 'data')) as [Buffer];

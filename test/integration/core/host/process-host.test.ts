@@ -6,10 +6,7 @@ import type { LaunchedProcess, ProcessExit } from '#core/lab/clients/producers/l
 import { repositoryPath } from '../../../support/system/files.ts';
 import { hasFeature, requireFeature } from '../../../support/system/system-features.ts';
 
-const program = {
-  path: repositoryPath('test/support/beating-child.mjs'),
-  execArgv: [],
-};
+const program = repositoryPath('test/support/beating-child.mjs');
 const hasSignals = hasFeature('signals');
 
 const waitFor = (assertion: () => void) => vi.waitFor(assertion, { timeout: 30_000, interval: 10 });

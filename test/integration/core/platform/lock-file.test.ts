@@ -25,7 +25,7 @@ function leaveGuard(ageMs: number): void {
 test('the lock is held while another process runs and free after it is killed', async () => {
   const script = `const { acquireLock } = await import('#core/platform/node/lock-file.ts');
     acquireLock(process.argv[1]); console.log('locked'); process.stdin.resume();`;
-  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script, file]);
+  const child = spawn(process.execPath, ['--input-type=module', '-e', script, file]);
   await once(child.stdout, 'data');
   expect(() => acquireLock(file)).toThrow(expect.objectContaining({ code: 'ELOCKED', holder: child.pid }));
   child.kill('SIGKILL');

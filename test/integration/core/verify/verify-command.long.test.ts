@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
-import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 import { findConsumer } from '../../../support/verify/applications.ts';
 import { createDirectory, runSearch } from '../../../support/verify/run-search.ts';
@@ -40,6 +40,13 @@ test('rejects an unknown command, and keeps the earlier results', async (context
   expect(result).toMatchObject({
     status: 2,
     err: expect.stringContaining('"no-such-program" was not found'),
+  });
+});
+
+test('names a command that contains an unexpanded variable of cmd.exe', async (context) => {
+  expect(await runCli(...VERIFY, '--out', createDirectory(context), '--', '%JAVA%')).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('The command "%JAVA%"'),
   });
 });
 
@@ -89,7 +96,7 @@ test.for(['SIGINT', 'SIGKILL'] as const)(
       'yes & first=$!; set -m; sleep 100 & echo $first $! > "$0.new"; mv "$0.new" "$0"; wait',
       pidFile,
     ];
-    const child = spawn(process.execPath, [...CLI_ARGS, ...VERIFY, '--out', directory, '--', ...wrapper], {
+    const child = spawn(process.execPath, [CLI_PATH, ...VERIFY, '--out', directory, '--', ...wrapper], {
       env: { ...process.env, TMPDIR: directory },
     });
     const listTemporary = () => fs.readdirSync(directory).filter((name) => name.startsWith('fencepost-'));

@@ -9,7 +9,7 @@ const BYTES = Buffer.from(Array.from({ length: 5_000 }, (_, index) => index * 7)
 function runWithoutAddons(script: string, ...input: readonly Buffer[]): unknown {
   const source = `const input = process.argv.slice(1).map((hex) => Buffer.from(hex, 'hex'));
     ${script}; console.log(JSON.stringify(result));`;
-  const args = ['--no-addons', '--import=tsx', '--input-type=module', '-e', source];
+  const args = ['--no-addons', '--input-type=module', '-e', source];
   return JSON.parse(
     execFileSync(process.execPath, [...args, ...input.map((bytes) => bytes.toString('hex'))]).toString(),
   );
