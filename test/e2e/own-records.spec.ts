@@ -141,6 +141,23 @@ test('a corrected file continues with its key, asks before it sends a record aga
   await expect(b.nextRecord).toHaveText('next ORD-1002');
 });
 
+test('asks before it sends a corrected file without keys again, also under another name', async ({
+  page,
+  lab,
+}) => {
+  const { a, editor, count } = await openListEditor(page, lab.url);
+  const open = (name: string, text: string) =>
+    editor
+      .locator('input[type="file"]')
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await open('orders.jsonl', ORDERS.join('\n'));
+  await expect(count).toHaveText('20 records');
+  await a.press('Send');
+  await expect(editor.getByRole('row', { name: /^next/ })).toContainText('ORD-1002');
+  await open('orders-fixed.jsonl', ORDERS.join('\n').replaceAll('김서연', '이도윤'));
+  await expect(editor.getByRole('button', { name: 'Continue with record 2' })).toBeVisible();
+});
+
 test('asks whether a table has a header, and names the fields of a dump that it ignores', {
   tag: '@long',
 }, async ({ page, lab }) => {

@@ -16,26 +16,40 @@ export function createRecordTest(others: readonly ListRecord[]): (record: ListRe
   return (record) => texts.has(formatContents(record));
 }
 
+/** Returns a test of whether a record has the key of one of some others. */
+export function createKeyTest(others: readonly ListRecord[]): (record: ListRecord) => boolean {
+  const keys = new Set(others.map(formatKey));
+  return (record) => record.key !== null && keys.has(formatKey(record));
+}
+
 /**
  * Returns the position in an edited list that follows the former list's first `count` records. Each of those is still there, or was
- * corrected if a new record has its place, or else was removed.
+ * corrected if a new record has its place, or else was removed. Distinct keys identify the records, and otherwise their contents.
  */
 export function findContinuation(
   former: readonly ListRecord[],
   count: number,
   edited: readonly ListRecord[],
 ): number {
-  const known = new Set(former.map(formatContents));
-  const texts = edited.map(formatContents);
+  const hasDistinctKeys = (list: readonly ListRecord[]) =>
+    list.every(({ key }) => key !== null) && new Set(list.map(formatKey)).size === list.length;
+  const isKeyed = hasDistinctKeys(former) && hasDistinctKeys(edited) && edited.some(createKeyTest(former));
+  const identify = isKeyed ? formatKey : formatContents;
+  const known = new Set(former.map(identify));
+  const texts = edited.map(identify);
   let position = 0;
   let nextKnown = 0;
   for (const record of former.slice(0, count)) {
     nextKnown = Math.max(nextKnown, position);
     while (nextKnown < texts.length && !known.has(texts[nextKnown] ?? '')) nextKnown++;
-    if (texts[nextKnown] === formatContents(record)) position = nextKnown + 1;
+    if (texts[nextKnown] === identify(record)) position = nextKnown + 1;
     else if (nextKnown > position) position++;
   }
   return position;
+}
+
+function formatKey({ key }: ListRecord): string {
+  return JSON.stringify(key);
 }
 
 /** Ignores a record's destination, and a key that is only a part of the value, such as a field that the user has chosen. */

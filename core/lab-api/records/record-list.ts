@@ -22,22 +22,25 @@ export const listRecord = v.object({
   headers: v.pipe(v.array(v.object({ key: v.string(), value: recordData })), v.readonly()),
   topic: v.optional(topic),
   partition: v.optional(partitionNumber),
-  /** Set if the list was continued after it, although it had not been sent. An export without unsent records empties it. */
-  isSkipped: v.optional(v.literal(true)),
+  /** What was never sent of a record after which the list was continued. A corrected one has a key that was. */
+  skipped: v.optional(v.picklist(['record', 'value'])),
 });
 export type ListRecord = v.InferOutput<typeof listRecord>;
 
-/** Stands for a skipped record in an export, so that the later records keep their positions. */
-export const OMITTED_RECORD: ListRecord = { key: null, value: null, headers: [], isSkipped: true };
-
-/** Returns true for `OMITTED_RECORD`. */
-export function isOmitted({ isSkipped, key, value }: ListRecord): boolean {
-  return isSkipped === true && key === null && value === null;
+/** Returns a record without what was skipped. An export keeps that much, so that the later records keep their positions. */
+export function omitSkipped(record: ListRecord): ListRecord {
+  if (record.skipped === 'record') return { key: null, value: null, headers: [], skipped: 'record' };
+  return record.skipped ? { ...record, value: null, headers: [] } : record;
 }
 
-/** Returns the record whose key a tombstone has: the last one sent before `position`, or else the first. */
+/** Returns true for a skipped record without its contents. */
+export function isOmitted({ skipped, value }: ListRecord): boolean {
+  return skipped !== undefined && value === null;
+}
+
+/** Returns the record whose key a tombstone has: the last before `position` whose key was sent, or else the first. */
 export function findTombstoneRecord(list: readonly ListRecord[], position: number): ListRecord | undefined {
-  return list.slice(0, position).findLast(({ isSkipped }) => !isSkipped) ?? list[0];
+  return list.slice(0, position).findLast(({ skipped }) => skipped !== 'record') ?? list[0];
 }
 
 /**

@@ -93,7 +93,7 @@ export class Performer implements StepTarget {
     const records = this.lab.processes.lists.find(list.id) ?? [];
     if (step.call === 'producers.sendTombstone') {
       const record = findTombstoneRecord(records, actor.listPosition);
-      return record ? isOmitted(record) : list.isCut === true;
+      return record ? isOmitted(record) && record.key === null : list.isCut === true;
     }
     if (records.slice(actor.listPosition).some(isOmitted)) return true;
     if (!list.isCut) return false;

@@ -7,6 +7,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { toPatternKey } from '#core/lab-api/record-template.ts';
 import {
   countSharedRecords,
+  createKeyTest,
   createRecordTest,
   findContinuation,
 } from '#core/lab-api/records/compare-lists.ts';
@@ -105,10 +106,15 @@ export async function giveList(
   // A corrupt list can still be replaced.
   const former = await readProducerList(lab, process.settings).catch(() => undefined);
   const sentCount = lists.sentCounts.get(process.settings.list?.id ?? '') ?? 0;
-  const wasSent = createRecordTest(former?.slice(0, sentCount).filter(({ isSkipped }) => !isSkipped) ?? []);
+  const passed = former?.slice(0, sentCount) ?? [];
+  const wasSent = createRecordTest(passed.filter(({ skipped }) => !skipped));
+  const wasKeySent = createKeyTest(passed.filter(({ skipped }) => skipped !== 'record'));
   const position = Math.min(wanted, given.length);
-  const records = given.map((record, index) =>
-    index < position && !wasSent(record) ? { ...record, isSkipped: true as const } : record,
+  const records = given.map(
+    (record, index): ListRecord =>
+      index < position && !wasSent(record)
+        ? { ...record, skipped: wasKeySent(record) ? 'value' : 'record' }
+        : record,
   );
   await lists.add(records, (id) => {
     const list = { id, count: records.length, topics: listRecordTopics(records), ...origin };

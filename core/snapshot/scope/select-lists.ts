@@ -4,7 +4,7 @@ import type { LabEvent } from '#core/events/event-bus.ts';
 import type { Experiment, ExperimentView } from '#core/lab-api/experiment/experiment.ts';
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
 import { LIST_ID, type ListSetting } from '#core/lab-api/records/list-setting.ts';
-import { isOmitted, type ListRecord, OMITTED_RECORD } from '#core/lab-api/records/record-list.ts';
+import { isOmitted, type ListRecord, omitSkipped } from '#core/lab-api/records/record-list.ts';
 import type { RecordTopic } from '#core/lab-api/views/lab-views.ts';
 import type { ExportedList } from '../archive/list-file.ts';
 import { loadLists } from '../archive/stored-experiment.ts';
@@ -57,7 +57,7 @@ export async function selectSandbox(
     if (isFinal(id))
       unsentCount += records.filter(
         (record, index) =>
-          record && !isOmitted(record) && (record.isSkipped || index >= (sent.counts.get(id) ?? 0)),
+          record && !isOmitted(record) && (record.skipped || index >= (sent.counts.get(id) ?? 0)),
       ).length;
   async function* cutLists(): AsyncGenerator<ExportedList, void> {
     const { unsentRecords } = selected;
@@ -94,7 +94,7 @@ function omitUnsent({ id, records }: ExportedList, sent: ReturnType<typeof findS
   return {
     id,
     records: records.map((record, index) => {
-      if (index < count) return record?.isSkipped ? OMITTED_RECORD : record;
+      if (index < count) return record && omitSkipped(record);
       return index === 0 ? tombstone : null;
     }),
   };

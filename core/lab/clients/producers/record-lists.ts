@@ -24,7 +24,7 @@ export class RecordLists {
   directory: string | undefined;
   /** The lists that are kept even if no producer has them, because a step of the experiment does. */
   readonly heldIds = new Set<string>();
-  /** How far any producer has got in each list. Each record before that has been sent, from it or from an earlier version, unless it `isSkipped`. */
+  /** How far any producer has got in each list. Each record before that has been sent, from it or from an earlier version, unless it is `skipped`. */
   readonly sentCounts = new Map<string, number>();
   /** The last lists that producers were given, newest first. They outlast their producers. */
   recent: readonly RecentList[] = [];

@@ -6,6 +6,7 @@ import { isInstanceOf } from '#core/lab-api/instances.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import {
   countSharedRecords,
+  createKeyTest,
   createRecordTest,
   findContinuation,
 } from '#core/lab-api/records/compare-lists.ts';
@@ -349,11 +350,12 @@ export class RecordsEditor {
     const sharedCount = countSharedRecords(sent, records);
     if (sharedCount === sent.length) return sharedCount;
     if (this.#answer?.text === this.text) return Math.min(this.#answer.position, records.length);
-    const keys = new Set(sent.flatMap(({ key }) => (typeof key === 'string' ? key : [])));
     const isVersion =
       (this.fileName !== '' && this.fileName === this.#storedName) ||
       this.text === this.#storedText ||
-      records.some(({ key }) => typeof key === 'string' && keys.has(key)) ||
+      // Only keys can show that a list is another one.
+      [sent, records].some((list) => list.every(({ key }) => key === null)) ||
+      records.some(createKeyTest(sent)) ||
       // Typing can be undone, and a list that had gone back to its top would then send the record again.
       records.some(createRecordTest(this.#isTyped ? this.records : sent));
     // A single record is changed in order to send it again.

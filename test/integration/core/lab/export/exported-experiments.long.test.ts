@@ -2,6 +2,7 @@
 import { join } from 'pathe';
 import { assert, describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { EXPERIMENT_LIMITS, type Experiment } from '#core/lab-api/experiment/experiment.ts';
@@ -58,6 +59,15 @@ async function expectToRepeat(driver: ReplayLab, path: string): Promise<Experime
   const view = await play();
   expect(view.verdict, formatPlayed(view)).toBe('same');
   return player.plan.experiment;
+}
+
+async function listTombstones({ sim }: ReplayLab): Promise<string[]> {
+  const config = { 'bootstrap.servers': sim.lab.cluster.bootstrap, 'auto.offset.reset': 'earliest' };
+  const consumer = new KafkaConsumer({ platform: sim.lab.platform, config });
+  consumer.assign(sim.lab.cluster.metadata.partitions('orders').map(({ topicPartition }) => topicPartition));
+  const records = await sim.settle(consumer.poll(1_000));
+  await sim.settle(consumer.close());
+  return records.flatMap(({ key, value }) => (value === null ? String(key) : []));
 }
 
 async function readText(path: string): Promise<string> {
@@ -186,6 +196,18 @@ describe('an unsent record that was deleted from its list', () => {
     await lab.press('producers.sendTombstone', { process });
     await commit(process);
     await expectToOmit(driver);
+  });
+
+  test('gives its key to a tombstone if only its value was skipped', async () => {
+    const { driver, lab, commit, process } = await sendTwice(orders);
+    const corrected = orders.map((order) => ({ ...order, value: 'PRIVATE' }));
+    await setList(driver.call, process, [toOrder('PRIVATE'), ...corrected.slice(0, 2), ...orders.slice(2)], {
+      position: 3,
+    });
+    await lab.press('producers.sendTombstone', { process });
+    await commit(process);
+    await expectToOmit(driver);
+    expect(await listTombstones(driver)).toEqual([orders[1]?.key]);
   });
 
   test('is not exported from the list of an earlier visit', async () => {
