@@ -2,11 +2,15 @@
 
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
-import type { TaskControl } from '#core/base/task.ts';
+import { Task, type TaskControl } from '#core/base/task.ts';
+import { dirName } from '#core/inspect/read/partition-files.ts';
 import { openLogPath } from '#core/lab/calls/log-calls.ts';
 import { findOwnText, requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
+import { readSourceTopics } from '#core/lab/export/read-source-topics.ts';
+import { isRunFile } from '#core/lab/export/run-files.ts';
 import { toSnapshotError } from '#core/lab/export/snapshot-error.ts';
-import type { Lab } from '#core/lab/lab.ts';
+import { readUntickedOfRuns } from '#core/lab/export/unticked-topics.ts';
+import { Lab } from '#core/lab/lab.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
   ExportedFileView,
@@ -14,7 +18,8 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { resolvePath, UsageError } from './command.ts';
+import { isFiltered } from '#core/snapshot/source/resolve-selection.ts';
+import { CommandError, resolvePath, UsageError } from './command.ts';
 import { checkOutputFile, findExportFormat, isSnapshotFile } from './export-files.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { resolveSource, type SourceArguments } from './source-options.ts';
@@ -43,9 +48,22 @@ export async function exportSource(
     ? await snapshots.archives.open({ path, upload: null, control })
     : undefined;
   const id = archive?.archiveId ?? (await openLogPath(local, path, control)).id;
+  if (archive && !isFiltered(selection)) await rejectUnticked(local, id, 'choose the topics with --topic');
   const text = findOwnText(local, id);
   const story = text && { ...text, hasDefaultTitle: false };
   return snapshots.export(selection, { ...options, source: id, story, scenario: archive?.scenario ?? null });
+}
+
+/** Rejects a saved run that has a topic which the user has unticked in its lab's Export dialog. @throws {CommandError} */
+export async function rejectUnticked(lab: Lab, source: string, remedy: string): Promise<void> {
+  const { filePath } = lab.opened.get(source);
+  const directories = isRunFile(filePath) ? Lab.listDataDirectories(dirName(filePath)) : [];
+  const unticked = directories.flatMap((directory) => readUntickedOfRuns(lab.platform.disk, directory));
+  if (unticked.length === 0) return;
+  const topics = await readSourceTopics(await lab.getSource({ source }), new Task({ clock: lab.clock }));
+  const topic = topics.find(({ key, name }) => unticked.includes(key) || unticked.includes(name));
+  if (topic)
+    throw new CommandError(`the topic ${topic.name} is unticked in the lab's Export dialog; ${remedy}`);
 }
 
 /** The file in which a command saves its run. `out` is the path as the user typed it. */

@@ -32,7 +32,7 @@ import {
   resolvePath,
   UsageError,
 } from './command.ts';
-import { checkRunOutput, formatExportedFile, type RunOutput } from './export-with-lab.ts';
+import { checkRunOutput, formatExportedFile, type RunOutput, rejectUnticked } from './export-with-lab.ts';
 import { withTemporaryLab } from './temporary-lab.ts';
 
 /** Options of `fencepost rerun`. */
@@ -74,6 +74,7 @@ export function runRerun(file: string, args: RerunArguments): Promise<number> {
         given,
         signal,
       );
+      if (output) await rejectUnticked(running.lab, source, 'export the run without it first');
       if (title) print(title);
       for (const omission of question.experiment.omissions)
         print(`Note: ${describeOmission(omission, 'en')}`);

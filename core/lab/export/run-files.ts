@@ -83,6 +83,11 @@ export interface UnfinishedRun {
   readonly editedAtMs: number;
 }
 
+/** Returns true if a path has the name of a saved run. */
+export function isRunFile(path: string): boolean {
+  return RUN_FILE.test(baseName(path));
+}
+
 /** Returns the path of a run's background save. */
 export function toUnfinishedPath(path: string, extension: 'fence' | 'json' = 'fence'): string {
   return path.replace(/\.fence$/, `.unfinished.${extension}`);

@@ -1,8 +1,10 @@
 import * as v from 'valibot';
+import type { Disk } from '#core/base/disk.ts';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
+import { readOtherState } from '../state-store.ts';
 import type { SavedRuns } from './saved-runs.ts';
 
 type TickedLab = Pick<LabContext, 'cluster' | 'copy' | 'state' | 'workspaces'> & {
@@ -14,6 +16,12 @@ const STATE_KEY = 'untickedTopics';
 /** The set of the topics that were unticked when the lab was emptied. Its saved runs, and the temporary labs that repeat them, still have those. */
 const EMPTIED_KEY = 'emptied';
 const STORED = v.array(v.tuple([v.string(), v.array(v.string())]));
+
+/** Returns the topics that are unticked for the saved runs of another lab's data directory. */
+export function readUntickedOfRuns(disk: Disk, directory: string): readonly string[] {
+  const stored = readOtherState(disk, directory, STATE_KEY, STORED) ?? [];
+  return stored.flatMap(([key, topics]) => (key === '' || key === EMPTIED_KEY ? topics : []));
+}
 
 /** Keeps the topics that the user has unticked in the Export dialog, by source. A choice that cannot be stored holds until quitting. */
 export class UntickedTopics {

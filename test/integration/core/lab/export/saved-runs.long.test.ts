@@ -17,7 +17,7 @@ import { describeSavedRun } from '../../../../../renderer/features/snapshots/for
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { buildValueBatch, TestClient } from '../../../../support/broker/broker-harness.ts';
 import { startProgramLab } from '../../../../support/lab/external-programs.ts';
-import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
+import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
@@ -120,7 +120,7 @@ test.each([1, 3] as const)(
     await driver.user.runExternalApp();
     await driver.relaunch();
     const { path, savedAtMs, sizeBytes } = requireNonNull((await list(driver)).runs[0], 'a saved run');
-    const notes = [{ topic: USED_TOPIC, partition: 0, offset: 0, text: 'Added later' }];
+    const notes = [{ topic: EXTERNAL_APP.topic, partition: 0, offset: 0, text: 'Added later' }];
     const draft = { title: '', description: '', notes, editedAtMs: 1, isExported: false };
     await driver.calls['snapshots.saveDraft']({ ...draft, key: toArchiveDraftKey(savedAtMs, sizeBytes) });
     await driver.calls['snapshots.renameSavedRun']({ path, title: 'Orders' });
@@ -129,7 +129,17 @@ test.each([1, 3] as const)(
     const out = `${createTestDirectory()}/out.fence`;
     const options = { path: out, format: 'fence', redact: false, control: {} } as const;
     await other.sim.settle(exportSource(other.sim.lab, { data: path }, SELECTION_WITH_DELETED, options));
-    expect(await other.calls['story.read'](await other.open(out))).toMatchObject({ title: 'Orders', notes });
+    const opened = await other.open(out);
+    expect(await other.calls['story.read'](opened)).toMatchObject({ title: 'Orders', notes });
+    await other.calls['opened.close']({ id: opened.source });
+
+    await driver.calls['snapshots.setTicked']({ topics: [EXTERNAL_APP.topic], isTicked: false });
+    const run = (topics: readonly string[]) =>
+      other.sim.settle(
+        exportSource(other.sim.lab, { data: path }, { ...SELECTION_WITH_DELETED, topics }, options),
+      );
+    await expect(run([])).rejects.toThrow(`${EXTERNAL_APP.topic} is unticked`);
+    await expect(run([EXTERNAL_APP.topic])).resolves.toMatchObject({ path: out });
   },
 );
 
