@@ -91,6 +91,11 @@ delete process.env.NODE_ENV;
 process.env.TEST_TIER = tier;
 await installIfNeeded();
 await requireVite();
+if (selected.includes('e2e') || selected.includes('screens')) {
+  // It imports Playwright, which may only just have been installed.
+  const { installBrowserIfNeeded } = await import('./lib/test-browser.mjs');
+  installBrowserIfNeeded();
+}
 // The tests start the same programs hundreds of times.
 process.env.NODE_COMPILE_CACHE = path.join(ROOT, 'node_modules/.cache/compiled');
 

@@ -24,7 +24,7 @@ const RUNS = [
 ];
 
 // A scrollbar takes width from the logs.
-test.use({ launchOptions: { ...(await getLaunchOptions()), ignoreDefaultArgs: ['--hide-scrollbars'] } });
+test.use({ launchOptions: { ...getLaunchOptions(), ignoreDefaultArgs: ['--hide-scrollbars'] } });
 
 /** Runs in the page. Returns the names of the cells that are neither cut off at a side nor covered by a count of omitted offsets. */
 function listWholeCells(cells: Element[]): string[] {

@@ -13,7 +13,7 @@ export default defineConfig({
   use: {
     actionTimeout: 30_000,
     viewport: { width: 1440, height: 900 },
-    launchOptions: await getLaunchOptions(),
+    launchOptions: getLaunchOptions(),
     screenshot: 'only-on-failure',
   },
 });

@@ -17,7 +17,7 @@ test.use({
   viewport: { width: 1366, height: 768 },
   timezoneId: 'Asia/Seoul',
   // A scrollbar takes width from the columns.
-  launchOptions: { ...(await getLaunchOptions()), ignoreDefaultArgs: ['--hide-scrollbars'] },
+  launchOptions: { ...getLaunchOptions(), ignoreDefaultArgs: ['--hide-scrollbars'] },
 });
 
 /** Runs in the page. Returns the characters of each element that no ancestor clips. */

@@ -5,5 +5,5 @@ import { getLaunchOptions } from '../support/system/browser.ts';
 export default defineConfig(desktopConfig, {
   outputDir: '../../test-results/package',
   // For the window of an installed `fencepost lab`.
-  use: { launchOptions: await getLaunchOptions() },
+  use: { launchOptions: getLaunchOptions() },
 });

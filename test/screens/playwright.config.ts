@@ -12,6 +12,6 @@ export default defineConfig({
   use: {
     actionTimeout: 30_000,
     viewport: { width: 1366, height: 768 },
-    launchOptions: await getLaunchOptions(),
+    launchOptions: getLaunchOptions(),
   },
 });

@@ -70,7 +70,7 @@ class TimedWindow {
 }
 
 export async function timeWindow(bench: Bench): Promise<void> {
-  const browser = await chromium.launch(await getLaunchOptions());
+  const browser = await chromium.launch(getLaunchOptions());
   try {
     for (const isUsed of [false, true])
       await bench.repeat(async () => {

@@ -3,13 +3,11 @@ import { expect, it } from 'vitest';
 import { resolveTool } from '../../../build/lib/test-runners.mjs';
 import { ROOT } from '../../support/system/files.ts';
 
-/** Imitates a machine that has no browser and cannot run the Chromium from npm. */
+/** Imitates a machine that has no browser. */
 const HIDE_BROWSERS = `
   import fs from 'node:fs';
-  import os from 'node:os';
   const { existsSync } = fs;
-  fs.existsSync = (file) => !/(chrom|edge)[\\w -]*(\\.exe)?$/i.test(file) && existsSync(file);
-  os.arch = () => 'arm64';`;
+  fs.existsSync = (file) => !/(chrom|edge)[\\w -]*(\\.exe)?$/i.test(file) && existsSync(file);`;
 
 it('skips browser tests on a machine without a browser, and names what to install', () => {
   const options = [

@@ -1,10 +1,13 @@
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import chromium from '@sparticuz/chromium';
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { getLaunchOptions, unpackChromium } from '../../support/system/browser.ts';
-import { createTestDirectory } from '../../support/system/files.ts';
+import path from 'node:path';
+import { chromium } from 'playwright';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { findBrowser, installBrowserIfNeeded } from '../../../build/lib/test-browser.mjs';
+import { getLaunchOptions } from '../../support/system/browser.ts';
 import { stubPlatform } from '../../support/system/stub-platform.ts';
+
+vi.mock('node:child_process', { spy: true });
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -14,30 +17,73 @@ afterEach(() => {
 it.each([
   ['win32', 'C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe'],
   ['darwin', '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
-] as const)('finds an installed browser on %s', async (platform, installed) => {
+] as const)('finds an installed browser on %s', (platform, installed) => {
   stubPlatform(platform);
   vi.stubEnv('PROGRAMFILES(X86)', 'C:\\Program Files (x86)');
   vi.spyOn(fs, 'existsSync').mockImplementation((file) => file === installed);
-  expect((await getLaunchOptions()).executablePath).toBe(installed);
+  expect(getLaunchOptions().executablePath).toBe(installed);
 });
 
-it('unpacks the Chromium from npm again after an interruption', async () => {
-  const parent = createTestDirectory();
-  onTestFinished(() => removeRecursively(parent));
-  const folder = `${parent}/browser`;
-  // Like the package, it accepts any file that exists.
-  const unpack = (contents: string) => async () => {
-    const file = `${process.env['TMPDIR']}/chromium`;
-    fs.mkdirSync(`${process.env['TMPDIR']}/fonts`);
-    if (!fs.existsSync(file)) fs.writeFileSync(file, contents);
-    if (contents === 'truncated') throw new Error('interrupted');
-    return file;
+describe('on Linux', () => {
+  const SYSTEM = path.resolve('/usr/bin/chromium');
+  const WRAPPER = path.resolve('/usr/bin/chromium-browser');
+  const DOWNLOADED = chromium.executablePath();
+  const MACHINE = {
+    files: {} as Record<string, string>,
+    system: 'debian',
+    uid: 0,
+    canDownload: true,
+    hasLibraries: true,
   };
-  vi.spyOn(chromium, 'executablePath')
-    .mockImplementationOnce(unpack('truncated'))
-    .mockImplementationOnce(unpack('complete'));
-  await expect(unpackChromium(folder)).rejects.toThrow('interrupted');
-  await unpackChromium(folder);
-  expect(fs.readFileSync(`${folder}/chromium`, 'utf8')).toBe('complete');
-  expect(fs.readdirSync(parent)).toEqual(['browser']);
+
+  /** Imitates a machine and its installers. Returns the installers that were run, and what was printed. */
+  function setUp(changes: Partial<typeof MACHINE>) {
+    const machine = { ...MACHINE, ...changes };
+    const files = new Map(Object.entries({ ...machine.files, '/etc/os-release': `ID=${machine.system}\n` }));
+    const installers: string[] = [];
+    const { readFileSync } = fs;
+    const { getuid } = process;
+    onTestFinished(() => void Object.assign(process, { getuid }));
+    process.getuid = () => machine.uid;
+    stubPlatform('linux');
+    vi.stubEnv('PATH', '/usr/bin');
+    vi.spyOn(fs, 'existsSync').mockImplementation((file) => files.has(String(file)));
+    vi.spyOn(fs, 'readFileSync').mockImplementation(
+      (file, options) => files.get(String(file)) ?? readFileSync(file, options),
+    );
+    const run = (program: string, args: readonly string[]): boolean => {
+      if (program === DOWNLOADED) return machine.hasLibraries;
+      if (!args.includes('install')) return true;
+      const isApt = program === 'apt-get';
+      installers.push(isApt ? 'apt' : 'playwright');
+      if (!isApt && !machine.canDownload) return false;
+      files.set(isApt ? SYSTEM : DOWNLOADED, '');
+      return true;
+    };
+    vi.mocked(spawnSync).mockImplementation(
+      (program, args) =>
+        ({ status: run(program, args ?? []) ? 0 : 1, stderr: 'Error: no route\n  at connect' }) as never,
+    );
+    const log = vi.spyOn(console, 'error').mockReturnValue();
+    installBrowserIfNeeded();
+    return { installers, output: log.mock.calls.join('\n') };
+  }
+
+  it.each([
+    ['uses an installed browser', { files: { [SYSTEM]: '', [DOWNLOADED]: '' } }, [], SYSTEM],
+    ['uses an earlier download', { files: { [DOWNLOADED]: '' } }, [], DOWNLOADED],
+    ['downloads a missing browser', {}, ['playwright'], DOWNLOADED],
+    ['ignores a snap', { files: { [WRAPPER]: 'exec /snap/bin/chromium' } }, ['playwright'], DOWNLOADED],
+    ['uses apt if the download fails', { canDownload: false }, ['playwright', 'apt'], SYSTEM],
+    ['uses apt if the download does not start', { hasLibraries: false }, ['playwright', 'apt'], SYSTEM],
+    ['uses apt only as root', { canDownload: false, uid: 1000 }, ['playwright'], undefined],
+    ['uses apt only on Debian', { canDownload: false, system: 'ubuntu' }, ['playwright'], undefined],
+  ])('%s', (_, machine, installers, browser) => {
+    expect(setUp(machine).installers).toEqual(installers);
+    expect(findBrowser()).toBe(browser);
+  });
+
+  it('gives the cause of a failed download, and announces the change to the system', () => {
+    expect(setUp({ canDownload: false }).output).toMatch(/failed\. no route\n.*apt-get install chromium/);
+  });
 });
