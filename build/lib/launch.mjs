@@ -99,11 +99,9 @@ function attachUrlValues(args) {
   return attached;
 }
 
-/** Returns advice for a failed start that Chromium's sandbox may have caused. `folder` contains the executable. */
+/** Returns advice if Chromium's sandbox caused a failed start. `folder` contains the executable. */
 function findSandboxRemedy(folder, { hasSandboxFailed }) {
-  // electron/electron#51761 ends the GPU process or the renderer, with no message that names the cause.
-  if (process.platform === 'win32')
-    return `Electron's sandbox may lack permission to read its folder. To grant it, run this once and start again:\n  icacls "${folder}" /grant "*S-1-15-2-2:(OI)(CI)(RX)"`;
+  // On Windows, Electron prints its own remedy if the sandbox cannot read that folder.
   if (process.platform !== 'linux' || !hasSandboxFailed) return undefined;
   // electron/electron#44414
   if (folder.includes(' '))

@@ -89,7 +89,7 @@ it.each([
   ['linux', '/my lab', '[1:FATAL:a.cc] No usable sandbox!', /^(?!.*chmod).*Move .* without spaces/s],
   ['linux', '/my lab', 'failed to execvp:\n/my\n[1:ERROR:a.cc] write: Broken pipe (32)', /Move /],
   ['linux', '/my lab', 'libgtk-3.so.0 is missing', /^$/],
-  ['win32', '/my lab', '', /icacls ".my lab" \/grant "\*S-1-15-2-2:\(OI\)\(CI\)\(RX\)"$/],
+  ['win32', '/my lab', '', /^$/],
   ['darwin', '/my lab', '', /^$/],
 ] as const)('chooses the remedy on %s in %s after %j', async (platform, folder, output, remedy) => {
   vi.stubEnv('ELECTRON_OVERRIDE_DIST_PATH', folder);
