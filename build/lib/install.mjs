@@ -63,7 +63,7 @@ export async function installIfNeeded() {
   const packages = listPackages();
   if (isInstalled(packages)) return;
   console.error(
-    'Installing packages (npm ci): about 220 MB to download, and 600 MB on disk. You can press Ctrl-C and start again later.',
+    'Installing packages (npm ci): about 150 MB to download, and 550 MB on disk. You can press Ctrl-C and start again later.',
   );
   let seconds = 0;
   const timer = setInterval(() => {
