@@ -1,5 +1,5 @@
 /**
- * Builds Fencepost when npm installs it from a Git URL, links it or packs it.
+ * Builds Fencepost when npm installs it from a Git URL or packs it. For `npm link`, only npm 11 runs this script.
  *
  * For `npm install --global <Git URL>`, npm 11 also runs its preparation globally. It replaces the package's folder, which holds the
  * native addons, with a link to a temporary clone, and then deletes the clone (npm/cli#3692, fixed in npm 12). This script undoes that.

@@ -72,7 +72,8 @@ test.describe('a Git URL', () => {
 
   test('installs as a dependency', async ({ page }) => {
     fs.writeFileSync(path.join(folder, 'package.json'), '{}');
-    run(`npm install --allow-git=root --no-audit "${GIT_URL}"`);
+    run('npm config set allow-git=root --location=project');
+    run(`npm install --no-audit "${GIT_URL}"`);
     expectToWork('npx --no -- fencepost');
     await expectLabToWork(page, 'node_modules');
   });
