@@ -23,7 +23,6 @@ if (!process.argv.includes('--if-stale') || isBuildStale()) {
   const { NODE_ENTRIES, nodeConfig } = await import('./vite.node.config.mjs');
   const { buildReplayPage } = await import('./lib/replay-page.mjs');
   fs.mkdirSync(path.join(ROOT, 'dist'), { recursive: true });
-  await fs.promises.rm(rendererConfig.build.outDir, { recursive: true, force: true });
   // The names of chunks depend on the sources, so a build does not overwrite all earlier ones.
   for (const file of fs.readdirSync(path.join(ROOT, 'dist')))
     if (/^(cli|main)-/.test(file)) fs.unlinkSync(path.join(ROOT, 'dist', file));

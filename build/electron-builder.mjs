@@ -45,8 +45,9 @@ function getFuses(electronVersion) {
  * Returns the configuration for an Electron version.
  *
  * @param {{ electronVersion: string, electronDist?: string }} electron Without `electronDist`, the version is downloaded.
+ * @param {string} dist The folder that is shipped as dist/.
  */
-export function createPackageConfig(electron) {
+export function createPackageConfig(electron, dist) {
   return {
     ...electron,
     appId: 'dev.fencepost.lab',
@@ -54,9 +55,9 @@ export function createPackageConfig(electron) {
     artifactName: '${name}-${version}-${os}-${arch}.${ext}',
     extraMetadata: { homepage: getHomepage(process.env) },
     directories: { output: 'release', buildResources: 'build/resources' },
-    files: ['dist/**/*', '!dist/**/*.map', '!dist/.built-from', 'LICENSE', 'NOTICE'],
+    files: [{ from: dist, to: 'dist', filter: ['**/*', '!**/*.map', '!.built-from'] }, 'LICENSE', 'NOTICE'],
     // The operating system and other programs cannot read inside the asar archive. Electron's child processes can.
-    asarUnpack: ['**/*.node', 'dist/sample/**', 'dist/examples/**', 'dist/THIRD-PARTY-NOTICES.txt'],
+    asarUnpack: ['**/*.node', '**/dist/sample/**', '**/dist/examples/**', '**/dist/THIRD-PARTY-NOTICES.txt'],
     npmRebuild: false,
     electronLanguages: ['en-US', 'ko'],
     electronFuses: getFuses(electron.electronVersion),

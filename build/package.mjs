@@ -5,11 +5,12 @@
  *   npm run package -- dir    only the named electron-builder targets; `dir` is the unpacked application
  *   npm run package -- cli    an npm tarball of the command line, for any system
  *
- * Packages the Electron in ELECTRON_OVERRIDE_DIST_PATH, or else downloads the pinned version.
+ * Packages the Electron in ELECTRON_OVERRIDE_DIST_PATH, or else downloads the pinned version. An older one gets the tests' lowered build.
  */
 import { execFileSync, execSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { prepareApplication } from '../test/electron/old/lowered-build.mjs';
 import { createPackageConfig } from './electron-builder.mjs';
 import { findElectron } from './lib/electron.mjs';
 import { ROOT } from './lib/install.mjs';
@@ -62,7 +63,7 @@ try {
     targets: Platform.current().createTarget(targets),
     publish: 'never',
     config: {
-      ...createPackageConfig(await selectElectron()),
+      ...createPackageConfig(await selectElectron(), path.join(await prepareApplication(), 'dist')),
       afterPack: ({ appOutDir }) => {
         unpacked = appOutDir;
       },

@@ -59,6 +59,7 @@ async function runStaticChecks() {
       '--tsconfig=renderer/tsconfig.json',
       '--fail-on-warnings',
     ],
+    ['types: exported page', tsc, '-p', 'renderer/replay-page', '--runExternalCode'],
     ['lint and format', resolveTool('@biomejs/biome', 'biome'), 'ci', '.', '--colors=off'],
     ['layers', depcruise, '--config=build/dependency-cruiser.mjs', 'core', 'electron', 'renderer'],
     ['unused code', resolveTool('knip')],

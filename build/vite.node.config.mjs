@@ -32,8 +32,7 @@ export function nodeConfig(name) {
       ssr: path.join(ROOT, NODE_ENTRIES[name]),
       outDir: path.join(ROOT, 'dist'),
       emptyOutDir: false,
-      // The desktop tests also run on Electron 25, which contains Node 18.
-      target: 'node18',
+      target: 'node26',
       minify: false,
       sourcemap: true,
       rolldownOptions: {

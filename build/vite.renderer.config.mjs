@@ -5,9 +5,6 @@ import { defineConfig } from 'vite';
 import { highlightCode } from './lib/highlight-code.mjs';
 import { ROOT } from './lib/install.mjs';
 
-/** Browser mode and exported pages run in the user's own browser. */
-export const BROWSER_TARGETS = ['chrome111', 'firefox115', 'safari16.4'];
-
 export default defineConfig({
   configFile: false,
   root: path.join(ROOT, 'renderer'),
@@ -17,9 +14,9 @@ export default defineConfig({
   logLevel: 'warn',
   build: {
     outDir: path.join(ROOT, 'dist', 'renderer'),
-    // build.mjs empties it. Vite would use rmSync, which fails on some Windows paths (see core/platform/node/remove.ts).
-    emptyOutDir: false,
-    target: BROWSER_TARGETS,
+    emptyOutDir: true,
+    // Browser mode runs in the user's own browser. These are the first versions with all of ES2025's library.
+    target: ['chrome136', 'firefox138', 'safari18.4'],
     sourcemap: false,
     // The page loads from disk, so one large chunk costs no download time.
     chunkSizeWarningLimit: 3000,

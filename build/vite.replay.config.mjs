@@ -3,7 +3,6 @@ import path from 'node:path';
 import { svelte, vitePreprocess } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { ROOT } from './lib/install.mjs';
-import { BROWSER_TARGETS } from './vite.renderer.config.mjs';
 
 const PAGE = path.join(ROOT, 'renderer', 'replay-page');
 
@@ -15,7 +14,8 @@ export default defineConfig({
   build: {
     outDir: path.join(ROOT, 'dist'),
     emptyOutDir: false,
-    target: BROWSER_TARGETS,
+    // An export is read by people with older browsers. renderer/replay-page/tsconfig.json limits the library to what these have.
+    target: ['chrome128', 'firefox128', 'safari17.6'],
     cssCodeSplit: false,
     assetsInlineLimit: () => true,
     rolldownOptions: {

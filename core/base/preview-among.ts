@@ -2,7 +2,6 @@
  * Previews whole contents among their neighbours. An event's envelope is longer than a preview of its ends, so real records would
  * look alike. These previews are only displayed, and never stored.
  */
-import { groupBy } from './group-by.ts';
 
 /** The length up to which a content is examined: bytes of a stored one, and UTF-16 code units of a text. */
 export const EXAMINED_MAX = 8192;
@@ -114,7 +113,7 @@ export function countShared(a: string, b: string): number {
 function listAlike(contents: readonly Content[]): Content[][] {
   if (contents.length < 2 || new Set(contents.map(({ preview }) => preview)).size === contents.length)
     return [];
-  return [...groupBy(contents, ({ preview }) => preview).values()].filter((group) =>
+  return [...Map.groupBy(contents, ({ preview }) => preview).values()].filter((group) =>
     group.some(({ text }) => text !== group[0]?.text),
   );
 }
@@ -122,7 +121,7 @@ function listAlike(contents: readonly Content[]): Content[][] {
 /** Returns the places at which a sample of the texts differs. Those that most texts have come first, in the order of the text. */
 function findPlaces(texts: readonly string[]): Place[] {
   const sample = new Set([...texts.slice(0, SAMPLE_SIZE), ...texts.slice(-SAMPLE_SIZE)]);
-  const words = groupBy(sample.size < 2 ? [] : [...sample].flatMap(listWords), ([lead]) => lead);
+  const words = Map.groupBy(sample.size < 2 ? [] : [...sample].flatMap(listWords), ([lead]) => lead);
   return [...words]
     .filter(([, found]) => found.some(([, word]) => word !== found[0]?.[1]))
     .sort(([, a], [, b]) => b.length - a.length)

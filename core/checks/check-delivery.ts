@@ -1,5 +1,4 @@
 /** Compares an application's input with its committed output, where each output record names the input that it came from. */
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { Anomaly, Guarantee, RecordLocation } from '#core/lab-api/views/verify-views.ts';
 
@@ -37,7 +36,7 @@ export function checkDelivery(
   outputs: readonly DeliveryOutput[],
   guarantee: Guarantee,
 ): DeliveryFinding[] {
-  const byId = groupBy(outputs, ({ id }) => id);
+  const byId = Map.groupBy(outputs, ({ id }) => id);
   return [
     ...inputs.flatMap((input) => checkCounts(input, byId.get(input.id) ?? [], guarantee) ?? []),
     ...checkOrder(inputs, outputs),

@@ -7,7 +7,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AuxiliaryEntries } from '#core/inspect/auxiliary/auxiliary-entries.ts';
@@ -145,7 +144,7 @@ async function printSearch(
   const view = await searchFiles(disk, { path, select, text, matchesMax: SEARCH_MATCHES_MAX }, task);
   progress.clear();
   const { matches, ...rest } = view;
-  const partitions = Array.from(groupBy(matches, partitionName).values(), (records) => ({
+  const partitions = Array.from(Map.groupBy(matches, partitionName).values(), (records) => ({
     topic: records[0]?.topic,
     partition: records[0]?.partition,
     records,

@@ -1,8 +1,6 @@
-import { groupBy } from '#core/base/group-by.ts';
-
 /** Groups items by topic, in order of first appearance. Most requests list their partitions this way. */
 export function groupByTopic<T extends { readonly topic: string }>(
   items: readonly T[],
 ): readonly { readonly topic: string; readonly items: readonly T[] }[] {
-  return [...groupBy(items, ({ topic }) => topic)].map(([topic, grouped]) => ({ topic, items: grouped }));
+  return [...Map.groupBy(items, ({ topic }) => topic)].map(([topic, grouped]) => ({ topic, items: grouped }));
 }

@@ -7,7 +7,6 @@
  * @see KIP-966, which elects a leader by the same rule in unclean recovery
  */
 import type { Disk } from '#core/base/disk.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
@@ -107,7 +106,7 @@ async function selectCopies<T extends { readonly files: PartitionFiles }>(
   const selected: T[] = [];
   const directoryNotes = await checkDirectories(disk, path, directories, task);
   const identified = await identifyTopics(disk, path, all, task);
-  for (const candidates of groupBy(identified, ({ name }) => partitionName(name)).values()) {
+  for (const candidates of Map.groupBy(identified, ({ name }) => partitionName(name)).values()) {
     const copies = candidates.map(({ listed }) => listed);
     let best = copies[0] as T;
     for (const other of copies.slice(1)) {
@@ -174,7 +173,7 @@ async function identifyTopics<T extends { readonly files: PartitionFiles }>(
     copies.push({ listed, id, directory: toRelativePath(path, dirName(directory)) });
     await task.yieldIfDue();
   }
-  return [...groupBy(copies, ({ listed }) => listed.files.topic)].flatMap(([topic, named]) => {
+  return [...Map.groupBy(copies, ({ listed }) => listed.files.topic)].flatMap(([topic, named]) => {
     const known = named.flatMap(({ id, directory }) => (id === undefined ? [] : { id, directory }));
     const [first] = known;
     const other = known.find(({ id }) => id !== first?.id);

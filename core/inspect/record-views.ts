@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import { previewEnds } from '#core/base/preview.ts';
 import { recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
@@ -98,7 +97,7 @@ export function previewTogether(batches: readonly BatchView[]): (batch: BatchVie
 function compareRecords(records: readonly RecordView[]): ReadonlyMap<RecordView, RecordView> {
   const compare = (part: 'key' | 'value') => {
     const previews = previewContents(records.flatMap((record) => cutContents.get(record)?.[part] ?? []));
-    const uncertain = [...groupBy(previews.keys(), (content) => previews.get(content)).values()].filter(
+    const uncertain = [...Map.groupBy(previews.keys(), (content) => previews.get(content)).values()].filter(
       (group) => group.some(({ text, isWhole }) => !isWhole || text !== group[0]?.text),
     );
     return { previews, uncertain: new Set<Content | null>(uncertain.flat()) };

@@ -1,7 +1,6 @@
 /** Renders an offset summary as text, one paragraph per partition. */
 
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
 import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
@@ -146,7 +145,7 @@ export function renderSummaryTotals({ partitions, counts, bytesRead, tookMs }: O
 
 /** Renders one line per topic with its offset counts, user topics first. */
 export function renderTopicOverview({ partitions }: OffsetSummaryView): string {
-  const topics = groupBy(sortUserTopicsFirst(partitions), ({ topic }) => topic);
+  const topics = Map.groupBy(sortUserTopicsFirst(partitions), ({ topic }) => topic);
   const lines = Array.from(topics, ([topic, members]) => {
     const counts = members.reduce((sum, member) => addCounts(sum, member.counts), ZERO_COUNTS);
     return escapeUnprintable(

@@ -1,5 +1,4 @@
 /** Learns from runs without faults what an application must write, and compares other runs with that. */
-import { groupBy } from '#core/base/group-by.ts';
 import { checkDelivery, type DeliveryFinding, isForbidden } from '#core/checks/check-delivery.ts';
 import type { Guarantee } from '#core/lab-api/views/verify-views.ts';
 import { isRow, type Observation, type OutputRecord } from './observation.ts';
@@ -37,7 +36,7 @@ export function noticesRepetition(expectation: Expectation, control: Observation
 /** Returns whether each input of a run has as much output, in each topic, as some input of a model run. */
 export function hasFamiliarOutput(run: Observation, model: Observation): boolean {
   const listShapes = ({ inputs, output, deadLetters }: Observation) => {
-    const byId = groupBy(attribute([...output, ...deadLetters]), ({ id }) => id);
+    const byId = Map.groupBy(attribute([...output, ...deadLetters]), ({ id }) => id);
     return inputs.map(({ id }) =>
       (byId.get(id) ?? [])
         .map(({ topic }) => topic)
@@ -64,7 +63,7 @@ function learn(
 }
 
 function expectIds(clean: Observation, isOrdered: boolean): Expectation | undefined {
-  const byId = groupBy(attribute(clean.output), ({ id }) => id);
+  const byId = Map.groupBy(attribute(clean.output), ({ id }) => id);
   const accepted = clean.inputs.filter(({ outcome }) => outcome === 'accepted');
   // An aggregate can name some inputs, or name them again, depending on when it is emitted.
   const skipsUpdates =
@@ -137,11 +136,11 @@ function compareGroups(
   getGroup: (record: OutputRecord) => string,
   measure: (records: Output) => number,
 ): Expectation {
-  const expected = groupBy(clean.output, getGroup);
+  const expected = Map.groupBy(clean.output, getGroup);
   return {
     matching,
     check({ inputs, output, deadLetters }, guarantee) {
-      const actual = groupBy(output, getGroup);
+      const actual = Map.groupBy(output, getGroup);
       const hasAborted = inputs.some(({ outcome }) => outcome === 'aborted');
       const findings: DeliveryFinding[] = [];
       for (const group of new Set([...expected.keys(), ...actual.keys()])) {
@@ -177,7 +176,7 @@ function parseTotal(value: string): number {
 /** Returns the records of each key. */
 function listUpdates(output: Output): Output[] {
   return [
-    ...groupBy(
+    ...Map.groupBy(
       output.filter(({ key }) => key !== null),
       toTopicKey,
     ).values(),
@@ -193,5 +192,7 @@ function toTopicKey({ topic, key }: OutputRecord): string {
 }
 
 function countByTopic(records: Output): Map<string, number> {
-  return new Map([...groupBy(records, ({ topic }) => topic)].map(([topic, { length }]) => [topic, length]));
+  return new Map(
+    [...Map.groupBy(records, ({ topic }) => topic)].map(([topic, { length }]) => [topic, length]),
+  );
 }

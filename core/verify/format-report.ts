@@ -1,6 +1,5 @@
 /** The text forms of a report: for the terminal, the replay page and JUnit XML. */
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import { type Message, translateMessage } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
@@ -175,8 +174,8 @@ export function formatCoverage({ trialDetails, notTried, notes }: VerifyReport):
   const faults = trialDetails
     .filter((trial) => (trial.purpose === 'single' || trial.purpose === 'replay') && isJudged(trial))
     .flatMap(({ schedule }) => schedule);
-  const tried = [...groupBy(faults, ({ kind }) => kind)].map(([kind, group]) => {
-    const places = [...groupBy(group, ({ phase }) => phase)].flatMap(([phase, faults]) =>
+  const tried = [...Map.groupBy(faults, ({ kind }) => kind)].map(([kind, group]) => {
+    const places = [...Map.groupBy(group, ({ phase }) => phase)].flatMap(([phase, faults]) =>
       phase === undefined ? [] : `${phase} ${[...new Set(faults.map(({ api }) => api))].join(', ')}`,
     );
     return places.length === 0 ? kind : `${kind}: ${places.join('; ')}`;

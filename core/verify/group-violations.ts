@@ -1,6 +1,5 @@
 /** Reports one mistake as one violation, although different faults reveal it through different causes. */
 import { getOwn } from '#core/base/get-own.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { Explanation, ViolationView } from '#core/lab-api/views/verify-views.ts';
 import type { Cause } from '#core/lab-api/violation-messages.ts';
 
@@ -30,7 +29,7 @@ export type Symptom = Omit<ViolationView, 'snapshot'>;
 
 /** Returns one violation for each mistake. Only their order and the names of their snapshots depend on the order of the symptoms. */
 export function groupViolations(symptoms: readonly Symptom[]): readonly ViolationView[] {
-  return [...groupBy(symptoms, (symptom) => findRoot(symptom, symptoms))].map(([root, group], index) => ({
+  return [...Map.groupBy(symptoms, (symptom) => findRoot(symptom, symptoms))].map(([root, group], index) => ({
     ...root,
     trialIds: [...new Set([root, ...group].flatMap(({ trialIds }) => trialIds))],
     snapshot: `failure-${index + 1}.fence`,

@@ -1,5 +1,4 @@
 /** Summarises the trials of a search, including everything that it did not try. */
-import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
 import {
   countReplays,
@@ -169,7 +168,7 @@ function* listNotTried(state: SearchState, baseline: Baseline): Iterable<Message
   const singles = decisive.filter(({ purpose }) => purpose === 'single');
   const untried = count(singles, 'notTried');
   if (untried > 0) yield verifyMessage('verify.notTried.budget', { count: untried, total: singles.length });
-  for (const [reason, cells] of groupBy(plan.omitted, (cell) => cell.reason))
+  for (const [reason, cells] of Map.groupBy(plan.omitted, (cell) => cell.reason))
     yield verifyMessage('verify.notTried.omitted', {
       count: cells.length,
       kinds: [...new Set(cells.map(({ fault }) => fault.kind))].join(', '),

@@ -2,7 +2,6 @@
 
 import * as v from 'valibot';
 import { requireNonNull } from '#core/base/assert.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { TOPIC_NAME } from '#core/base/topic-partition.ts';
 import { integerBetween } from '#core/lab-api/common-schemas.ts';
@@ -155,7 +154,7 @@ function createTopicInput(
     const value = fill(template.value);
     return { id, step, topic: topic.name, partition, key, value, headers, isAborted, backlogNumber };
   });
-  for (const group of groupBy(records.slice(0, count), ({ partition }) => partition).values()) {
+  for (const group of Map.groupBy(records.slice(0, count), ({ partition }) => partition).values()) {
     requireNonNull(group[0], 'first record').step = 1;
     requireNonNull(group.at(-1), 'last record').step = getLastStep(workload);
   }

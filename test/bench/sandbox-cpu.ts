@@ -19,6 +19,7 @@ import { expect, type Page } from '@playwright/test';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { findInstalledElectron } from '../../build/lib/electron.mjs';
 import { LabPage, ProcessCard } from '../e2e/pages/lab-page.ts';
+import { prepareApplication } from '../electron/old/lowered-build.mjs';
 import { connectToLab, PackagedApp } from '../package/packaged-app.ts';
 import { sendRecords } from '../support/lab/send-records.ts';
 import { listProcessTree, readProcessStat, readProcFile } from './support/process-tree.ts';
@@ -38,7 +39,7 @@ const WAIT = { timeout: 60_000, intervals: [250] };
 
 const { values: args } = parseArgs({
   options: {
-    checkout: { type: 'string', default: '.' },
+    checkout: { type: 'string' },
     'kafka-libs': { type: 'string' },
     seconds: { type: 'string', default: '20' },
   },
@@ -164,7 +165,11 @@ const electron = findInstalledElectron();
 if (!electron)
   throw new Error('Electron is missing. Run "npm start" once, or set ELECTRON_OVERRIDE_DIST_PATH.');
 const home = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-bench-'));
-const app = new PackagedApp(home, [path.resolve(args.checkout), '--port=0'], electron);
+const app = new PackagedApp(
+  home,
+  [path.resolve(args.checkout ?? (await prepareApplication())), '--port=0'],
+  electron,
+);
 try {
   const root = app.process.pid as number;
   const page = await app.connect();

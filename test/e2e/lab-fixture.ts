@@ -10,9 +10,8 @@ import { createSocketTransport } from '#core/host/loopback-host.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { LabUser } from '../support/lab/lab-user.ts';
-import { ROOT } from '../support/system/files.ts';
+import { ROOT, removeRecursively } from '../support/system/files.ts';
 import { test as base } from './browser-fixture.ts';
 
 const STARTUP_TIMEOUT_MS = 60_000;

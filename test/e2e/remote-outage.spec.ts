@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import kafkajs from 'kafkajs';
-import { removeRecursively } from '#core/platform/node/remove.ts';
+import { removeRecursively } from '../support/system/files.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';

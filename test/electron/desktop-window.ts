@@ -10,9 +10,11 @@ import { findInstalledElectron, hasDisplay } from '../../build/lib/electron.mjs'
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { SourceMenu } from '../e2e/pages/source-menu.ts';
 import { createUserEnvironment } from '../support/system/user-environment.ts';
+import { prepareApplication } from './old/lowered-build.mjs';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const OLD_ELECTRON = fileURLToPath(new URL('old-electron.cjs', import.meta.url));
+/** The folder with the package.json and the dist/ under test. */
+export const APPLICATION = await prepareApplication();
 const WAIT_FOR_PLAYWRIGHT = fileURLToPath(new URL('wait-for-playwright.cjs', import.meta.url));
 
 declare global {
@@ -254,15 +256,7 @@ export class Desktop {
   }
 
   #arguments({ before = [], args = [], user = 'user' }: StartOptions): string[] {
-    return [
-      '-r',
-      OLD_ELECTRON,
-      ...before,
-      ROOT,
-      '--lang=en-US',
-      `--user-data-dir=${this.path(user)}`,
-      ...args,
-    ];
+    return [...before, APPLICATION, '--lang=en-US', `--user-data-dir=${this.path(user)}`, ...args];
   }
 
   #environment({ data = this.path('data') }: StartOptions): { [key: string]: string } {

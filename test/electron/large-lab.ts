@@ -1,9 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
-import { copyRecursively } from '../support/system/files.ts';
+import { copyRecursively, removeRecursively } from '../support/system/files.ts';
 import { LOG_DIRECTORY } from './desktop-window.ts';
 
 /** Encodes a zig-zag varint. */

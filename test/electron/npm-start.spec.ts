@@ -2,9 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from '@playwright/test';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { copyRecursively } from '../support/system/files.ts';
-import { test as base, createDesktopEnvironment, ROOT } from './desktop-window.ts';
+import { copyRecursively, removeRecursively } from '../support/system/files.ts';
+import { APPLICATION, test as base, createDesktopEnvironment, ROOT } from './desktop-window.ts';
 
 const LAUNCH = `import('./build/lib/launch.mjs').then(({ launch }) => launch(process.argv.slice(1))).then(process.exit)`;
 
@@ -19,7 +18,8 @@ interface Checkout {
 
 const test = base.extend<{ checkout: Checkout }>({
   checkout: async ({ desktop }, use) => {
-    for (const name of ['dist', 'build/lib', 'package.json'])
+    copyRecursively(path.join(APPLICATION, 'dist'), desktop.path('dist'));
+    for (const name of ['build/lib', 'package.json'])
       copyRecursively(path.join(ROOT, name), desktop.path(name));
     fs.symlinkSync(path.join(ROOT, 'node_modules'), desktop.path('node_modules'), 'junction');
     const resolve = (file: string) => desktop.path('dist', file);

@@ -7,7 +7,7 @@ import { expect } from '@playwright/test';
 // Types for the API that the preload script adds to `window`.
 import type {} from '../../renderer/app/connection/desktop.ts';
 import { requireFeature } from '../support/system/system-features.ts';
-import { LOG_DIRECTORY, ROOT, test } from './desktop-window.ts';
+import { APPLICATION, LOG_DIRECTORY, test } from './desktop-window.ts';
 
 test('sandboxes the page, exposes only the preload API and blocks navigation', { tag: '@quick' }, async ({
   desktop,
@@ -105,7 +105,7 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', {
     expect(await fetchStatus('index.html')).toBe(200);
     // The last two have a file type that is served.
     for (const target of ['../main.cjs', '../replay.html', '../../package.json']) {
-      const absolute = path.join(ROOT, 'dist/renderer', target);
+      const absolute = path.join(APPLICATION, 'dist/renderer', target);
       expect(fs.existsSync(absolute), absolute).toBe(true);
       const parents = ['../', '..%2f', '%2e%2e/', '%2e%2e%2f', '..%5c', '..%252f'];
       for (const file of [absolute, ...parents.map((parent) => target.replaceAll('../', parent))])

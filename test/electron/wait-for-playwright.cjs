@@ -14,5 +14,3 @@ const bothReady = new Promise((resolve) => {
 app.whenReady = () => bothReady;
 globalThis.__playwright_run = () => connected();
 globalThis.requireInMain = require;
-// Playwright reaches Electron's API through this function, which the Node in Electron 25 lacks.
-process.getBuiltinModule ??= require;

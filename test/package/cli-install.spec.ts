@@ -5,10 +5,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { test } from '../e2e/browser-fixture.ts';
 import { LabFixture } from '../e2e/lab-fixture.ts';
-import { fixturePath, ROOT } from '../support/system/files.ts';
+import { fixturePath, ROOT, removeRecursively } from '../support/system/files.ts';
 
 const GIT_URL = `git+${pathToFileURL(ROOT)}`;
 /** An installation from Git downloads the build tools and builds Fencepost. */

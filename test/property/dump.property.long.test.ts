@@ -4,8 +4,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { dump } from '#core/inspect/dump/dump.ts';
 import { DUMP_DEFAULTS, type DumpDecoder, DumpFailure } from '#core/inspect/dump/dump-context.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory, fixturePath } from '../support/system/files.ts';
+import { createTestDirectory, fixturePath, removeRecursively } from '../support/system/files.ts';
 
 const LOG_DIRS = fixturePath('log-dirs');
 const directory = createTestDirectory();

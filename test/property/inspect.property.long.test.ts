@@ -4,8 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory, fixturePath } from '../support/system/files.ts';
+import { createTestDirectory, fixturePath, removeRecursively } from '../support/system/files.ts';
 
 const SOURCE = fixturePath('log-dirs/txn-basic/data/orders-0/00000000000000000000.log');
 const directory = createTestDirectory();

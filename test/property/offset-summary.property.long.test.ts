@@ -6,10 +6,9 @@ import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';
-import { createTestDirectory } from '../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../support/system/files.ts';
 
 const directory = createTestDirectory();
 const partition = `${directory}/orders-0`;

@@ -3,7 +3,6 @@ import * as fc from 'fast-check';
 import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
   append,
   appendMarker,
@@ -13,6 +12,7 @@ import {
   LogHarness,
   topicConfig,
 } from '../support/log-harness.ts';
+import { removeRecursively } from '../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const CONFIG = { 'segment.bytes': '700', 'index.interval.bytes': '150' };

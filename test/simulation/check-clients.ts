@@ -1,6 +1,5 @@
 /** Compares the clients' history with the logs, after the faults have stopped and all transactions have ended. */
 
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { StoredRecord } from '#core/checks/stored-records.ts';
 import type { ClientHistory, Send } from './client-history.ts';
@@ -34,7 +33,7 @@ export type ClientCheckerName = keyof typeof CHECKERS;
 
 /** Returns the first violation that each checker finds. */
 export function checkFinalState(state: FinalState): { checker: ClientCheckerName; message: string }[] {
-  const copies = groupBy(state.records, ({ value }) => value);
+  const copies = Map.groupBy(state.records, ({ value }) => value);
   return Object.entries(CHECKERS).flatMap(([name, check]) => {
     const [first] = check(state, copies);
     return first === undefined ? [] : [{ checker: name as ClientCheckerName, message: first }];
@@ -110,11 +109,14 @@ function* checkAtomicity(...[{ history }, copies]: Parameters<Checker>): Iterabl
 
 /** Each `read_committed` consumer receives a prefix of a partition's committed records: none aborted, skipped or repeated (INV-09). */
 function* checkIsolation(...[{ history, records }]: Parameters<Checker>): Iterable<string> {
-  const committed = groupBy(
+  const committed = Map.groupBy(
     records.filter(({ isCommitted }) => isCommitted),
     partitionName,
   );
-  for (const reads of groupBy(history.reads, (read) => `${read.client} ${partitionName(read)}`).values()) {
+  for (const reads of Map.groupBy(
+    history.reads,
+    (read) => `${read.client} ${partitionName(read)}`,
+  ).values()) {
     for (const [index, read] of reads.entries()) {
       const expected = committed.get(partitionName(read))?.[index];
       if (expected?.offset !== read.offset || expected.value !== read.value)
@@ -127,7 +129,7 @@ function* checkIsolation(...[{ history, records }]: Parameters<Checker>): Iterab
 function* checkOffsets(
   ...[{ history, records, offsets, topics }, copies]: Parameters<Checker>
 ): Iterable<string> {
-  const outputs = groupBy(
+  const outputs = Map.groupBy(
     history.sends.filter(({ value }) => copies.get(value)?.some(({ isCommitted }) => isCommitted)),
     ({ input }) => input,
   );

@@ -1,6 +1,5 @@
 /** Compares the verdicts of `core/history`, which knows only the brokers' events, with what the clients and the logs show. */
 
-import { groupBy } from '#core/base/group-by.ts';
 import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import type { StoredRecord } from '#core/checks/stored-records.ts';
 import { findDuplicate, getFate } from '#core/history/batch.ts';
@@ -25,8 +24,8 @@ export function* checkHistory(
   truth: GroundTruth,
   onVerdict: (name: string) => void,
 ): Iterable<string> {
-  const stored = groupBy(truth.records, ({ value }) => value);
-  for (const all of groupBy(truth.records, partitionName).values()) {
+  const stored = Map.groupBy(truth.records, ({ value }) => value);
+  for (const all of Map.groupBy(truth.records, partitionName).values()) {
     const partition = history.partitions.find(all[0] as StoredRecord);
     const copies = partition?.read(PRESENT).filter(({ append }) => append.marker === '') ?? [];
     const offsets = copies.flatMap(({ append }) =>

@@ -12,7 +12,6 @@
  */
 
 import { sleep } from '#core/base/clock.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { loadXxh3 } from '#core/base/xxh3.ts';
 import { readStoredRecords, type StoredRecord } from '#core/checks/stored-records.ts';
@@ -211,7 +210,7 @@ class Simulation {
     });
     const records = await this.#readWhenStable(TOPICS);
     const committed = [
-      ...groupBy(
+      ...Map.groupBy(
         records.filter(({ isCommitted }) => isCommitted),
         partitionName,
       ),
@@ -235,7 +234,7 @@ class Simulation {
       .listReplicas()
       .map(({ log }) => log)
       .filter((log) => topics.includes(log.topicPartition.topic));
-    const partitions = [...groupBy(logs, (log) => partitionName(log.topicPartition)).values()];
+    const partitions = [...Map.groupBy(logs, (log) => partitionName(log.topicPartition)).values()];
     await this.#waitUntil(
       `a last stable offset of ${topics.join(', ')} did not reach the log end offset`,
       () =>

@@ -12,11 +12,10 @@ import { LogManager } from '#core/log/log-manager.ts';
 import type { AppendOptions, AppendResult } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from './system/files.ts';
+import { copyRecursively, createTestDirectory, fixturePath, removeRecursively } from './system/files.ts';
 
 /** The default start time of the clock and the default record timestamp. */
 export const START_MS = 1_700_000_000_000;

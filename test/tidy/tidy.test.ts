@@ -12,7 +12,6 @@ import {
   noRawHtml,
   noShippedTestFiles,
   noSourceKindTests,
-  noSyncRemoveOrCopy,
   noUnescapedCliOutput,
   noUnsafeElectronApis,
   noVariablesInTextDecoration,
@@ -45,11 +44,6 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'nothing in test/ is shipped',
     rule: noShippedTestFiles,
     broken: createFile('build/build.mjs', "copy('test/fixtures/sample');"),
-  },
-  {
-    name: 'no rmSync or cpSync',
-    rule: noSyncRemoveOrCopy,
-    broken: createFile('core/host/a.ts', 'fs.rmSync(path);'),
   },
   {
     name: 'tests use the same paths on every system',

@@ -9,7 +9,6 @@
 
 import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
 import { getOwn } from '#core/base/get-own.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -29,7 +28,7 @@ async function handle(
   request: CreateRequest,
   { services }: RequestContext,
 ): Promise<HandlerResult<typeof CreateTopics>> {
-  const byName = groupBy(request.topics, ({ name }) => name);
+  const byName = Map.groupBy(request.topics, ({ name }) => name);
   // Wait for any pending deletion of a topic with the same name.
   await Promise.all([...byName.keys()].map((name) => services.partitions.whenRemoved(name)));
   const validations = validateTopics(byName, services);

@@ -5,7 +5,6 @@
  * down deletes them when it starts. If timeoutMs ≤ 0, nothing is deleted and every topic returns
  * REQUEST_TIMED_OUT.
  */
-import { groupBy } from '#core/base/group-by.ts';
 import { ERROR_TEXTS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { DeleteTopics } from '#core/protocol/messages/20-delete-topics.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -44,7 +43,7 @@ async function handle(
   if (request.timeoutMs <= 0) {
     return { responses: requested.map((topic) => toErrorResponse(topic, 'REQUEST_TIMED_OUT', null)) };
   }
-  const groups = groupBy(requested, ({ name, topicId }) => `${name ?? ''}/${topicId}`);
+  const groups = Map.groupBy(requested, ({ name, topicId }) => `${name ?? ''}/${topicId}`);
   const lookups = [...groups.values()].map((occurrences) => resolveTopic(occurrences, services));
   services.channel.controller.deleteTopics(
     lookups.flatMap((lookup) => ('topic' in lookup ? lookup.topic.name : [])),

@@ -6,7 +6,6 @@
  * epoch. A producer ID or epoch of −1 fails the whole request, as in Kafka.
  */
 
-import { groupBy } from '#core/base/group-by.ts';
 import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
@@ -95,7 +94,7 @@ function buildResponse(
   results: readonly MarkerResult[],
 ): WriteTxnMarkersResponse {
   // The response has one entry per producer ID, even if the request has several markers for it.
-  const byProducer = groupBy(results, ({ producerId }) => producerId);
+  const byProducer = Map.groupBy(results, ({ producerId }) => producerId);
   const producerIds = new Set(markers.map(({ producerId }) => producerId));
   return {
     markers: [...producerIds].map((producerId) => ({
@@ -106,7 +105,7 @@ function buildResponse(
 }
 
 function toTopicResults(results: readonly MarkerResult[]) {
-  return [...groupBy(results, ({ topic }) => topic)].map(([name, entries]) => ({
+  return [...Map.groupBy(results, ({ topic }) => topic)].map(([name, entries]) => ({
     name,
     partitions: entries.map(({ partition, error }) => ({
       partitionIndex: partition,

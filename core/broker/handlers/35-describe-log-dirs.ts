@@ -2,7 +2,6 @@
  * DescribeLogDirs (35), v1 to v5: returns the log directory and the size of each partition. v4 adds the volume's total
  * and usable bytes.
  */
-import { groupBy } from '#core/base/group-by.ts';
 import { DescribeLogDirs } from '#core/protocol/messages/35-describe-log-dirs.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
@@ -28,15 +27,17 @@ function handle(
         errorCode: 0,
         ...(version < VOLUME_SIZE_SINCE ? {} : services.disk.statVolume(services.logs.directory)),
         logDir: services.logs.directory,
-        topics: [...groupBy(logs, ({ topicPartition }) => topicPartition.topic)].map(([name, topicLogs]) => ({
-          name,
-          partitions: topicLogs.map(({ topicPartition, sizeBytes }) => ({
-            partitionIndex: topicPartition.partition,
-            partitionSize: sizeBytes,
-            offsetLag: 0,
-            isFutureKey: false,
-          })),
-        })),
+        topics: [...Map.groupBy(logs, ({ topicPartition }) => topicPartition.topic)].map(
+          ([name, topicLogs]) => ({
+            name,
+            partitions: topicLogs.map(({ topicPartition, sizeBytes }) => ({
+              partitionIndex: topicPartition.partition,
+              partitionSize: sizeBytes,
+              offsetLag: 0,
+              isFutureKey: false,
+            })),
+          }),
+        ),
       },
     ],
   };

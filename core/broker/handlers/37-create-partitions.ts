@@ -3,7 +3,6 @@
  *
  * As in Kafka 4.3, a topic that takes the request above 10,000 new partitions returns UNKNOWN_SERVER_ERROR.
  */
-import { groupBy } from '#core/base/group-by.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -28,7 +27,7 @@ function handle(
   const remaining = { partitions: METADATA_RECORDS_MAX };
   const additions = new Map<string, NewPartitions>();
   const response: EncodableResponse<typeof CreatePartitions> = {
-    results: [...groupBy(topics, ({ name }) => name)].map(([name, occurrences]) => {
+    results: [...Map.groupBy(topics, ({ name }) => name)].map(([name, occurrences]) => {
       const { error, message }: TopicResult =
         occurrences.length > 1
           ? { error: 'INVALID_REQUEST', message: 'Duplicate topic name.' }

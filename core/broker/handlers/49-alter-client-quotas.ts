@@ -4,7 +4,6 @@
  *
  * Not implemented: quotas and host name resolution for IP entities.
  */
-import { groupBy } from '#core/base/group-by.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { AlterClientQuotas } from '#core/protocol/messages/49-alter-client-quotas.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -20,7 +19,7 @@ export const alterClientQuotas = defineHandler(AlterClientQuotas, handle);
 function handle({
   entries,
 }: RequestData<typeof AlterClientQuotas>): EncodableResponse<typeof AlterClientQuotas> {
-  const byEntity = groupBy(entries, (entry) => formatEntity(toQuotaEntity(entry)));
+  const byEntity = Map.groupBy(entries, (entry) => formatEntity(toQuotaEntity(entry)));
   return { entries: [...byEntity.values()].map(toEntryResponse) };
 }
 

@@ -2,7 +2,6 @@
  * DescribeUserScramCredentials (50), v0: returns RESOURCE_NOT_FOUND for each requested user, because no credentials are
  * stored.
  */
-import { groupBy } from '#core/base/group-by.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeUserScramCredentials } from '#core/protocol/messages/50-describe-user-scram-credentials.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -13,7 +12,7 @@ export const describeUserScramCredentials = defineHandler(DescribeUserScramCrede
 function handle({
   users,
 }: RequestData<typeof DescribeUserScramCredentials>): EncodableResponse<typeof DescribeUserScramCredentials> {
-  const byName = groupBy(users ?? [], ({ name }) => name);
+  const byName = Map.groupBy(users ?? [], ({ name }) => name);
   return {
     errorCode: 0,
     errorMessage: '',

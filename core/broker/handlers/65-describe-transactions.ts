@@ -1,6 +1,5 @@
 /** DescribeTransactions (65), v0: returns the state, producer and partitions of each transactional ID (KIP-664). */
 
-import { groupBy } from '#core/base/group-by.ts';
 import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeTransactions } from '#core/protocol/messages/65-describe-transactions.ts';
@@ -28,7 +27,7 @@ function toStateResponse(
   transactionalId: string,
   { error, transaction }: ReturnType<BrokerServices['transactions']['describe']>,
 ): StateResponse {
-  const topics = groupBy(transaction?.partitions ?? [], ({ topic }) => topic);
+  const topics = Map.groupBy(transaction?.partitions ?? [], ({ topic }) => topic);
   return {
     errorCode: errorCode(error),
     transactionalId,

@@ -1,5 +1,4 @@
 import { isDiskError } from '#core/base/disk-error.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { BrokerConfig } from '#core/config/broker/broker-config.ts';
 import type { TopicConfig } from '#core/config/broker/topic-config.ts';
@@ -240,7 +239,7 @@ export class HostedPartitions {
       // A single broker keeps the logs of topics that are missing from its metadata, and imports them.
       members === undefined ? deletedTopicIds.includes(topicId) : metadata.topicById(topicId) === undefined,
     );
-    const byId = groupBy(strays, ({ topicId }) => topicId);
+    const byId = Map.groupBy(strays, ({ topicId }) => topicId);
     for (const [id, topicLogs] of byId) {
       const renames = topicLogs.flatMap(({ topicPartition }) => logs.delete(topicPartition) ?? []);
       this.#deletions.track([{ name: topicLogs[0]?.topicPartition.topic ?? '', id }], renames);

@@ -1,6 +1,5 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import { recycle } from '#core/base/recycled-buffers.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { errorName } from '#core/protocol/errors.ts';
@@ -302,7 +301,7 @@ function groupByTopic<Item, Entry>(
   getPartition: (item: Item) => Partition,
   toEntry: (item: Item, partition: number) => Entry,
 ): { topic: string; topicId: string; partitions: Entry[] }[] {
-  return [...groupBy(items, (item) => getPartition(item).topicId)].map(([topicId, group]) => ({
+  return [...Map.groupBy(items, (item) => getPartition(item).topicId)].map(([topicId, group]) => ({
     topic: getPartition(group[0] as Item).topicPartition.topic,
     topicId,
     partitions: group.map((item) => toEntry(item, getPartition(item).topicPartition.partition)),

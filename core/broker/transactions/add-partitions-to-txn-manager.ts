@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
@@ -57,7 +56,7 @@ export class AddPartitionsToTxnManager {
     coordinator: number,
     { partitions, frame: _frame, ...fields }: AddOrVerifyRequest,
   ): Promise<ErrorName[]> {
-    const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, entries]) => ({
+    const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, entries]) => ({
       name,
       partitions: entries.map(({ partition }) => partition),
     }));

@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { MarkerChannel, TransactionMarkers } from '#core/coordinator/transaction/marker-sender.ts';
@@ -53,7 +52,7 @@ export class TransactionMarkerChannel implements MarkerChannel {
     leader: number,
     { commit, partitions, ...fields }: TransactionMarkers,
   ): Promise<ErrorName[]> {
-    const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, entries]) => ({
+    const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, entries]) => ({
       name,
       partitionIndexes: entries.map(({ partition }) => partition),
     }));

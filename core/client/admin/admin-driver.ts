@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { ADMIN_CONFIG, type AdminConfig } from '#core/config/client/admin-config.ts';
 import { readClientConfig } from '#core/config/client/read-client-config.ts';
@@ -226,7 +225,7 @@ export class AdminDriver {
     );
     const results = new Map<string, AdminResult<T> | undefined>();
     await Promise.all(
-      [...groupBy(known, ({ leader }) => leader)].map(async ([leaderId, ledPartitions]) => {
+      [...Map.groupBy(known, ({ leader }) => leader)].map(async ([leaderId, ledPartitions]) => {
         const leader = this.#brokers.find(({ id }) => id === leaderId);
         const response = leader
           ? await settle(send(leader, ledPartitions))

@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import type { ClientProfile } from '../client/client-profile.ts';
 import type { ConsumerConfig } from '../client/consumer-config.ts';
 import type { ProducerConfig } from '../client/producer-config.ts';
@@ -55,7 +54,7 @@ export function lintPropertiesText(
 ): readonly ConfigFinding[] {
   const findings: ConfigFinding[] = [];
   const add = (finding: PartialFinding): void => void findings.push(completeFinding(finding, entriesByKey));
-  const duplicates = groupBy(entries, ({ key }) => key);
+  const duplicates = Map.groupBy(entries, ({ key }) => key);
   const [first] = entries;
   if (first !== undefined && startsWithBom(first.key)) {
     findings.push({

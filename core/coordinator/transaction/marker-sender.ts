@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import { andThen, type MaybePromise } from '#core/base/maybe-promise.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
@@ -130,7 +129,7 @@ export class MarkerSender {
   #sendToLeaders(transaction: PreparedTransaction, all: readonly TopicPartition[], attempt: number): void {
     const { markers } = this.#init;
     const { shard, metadata } = transaction;
-    for (const [leader, partitions] of groupBy(all, (partition) => markers.findLeader(partition))) {
+    for (const [leader, partitions] of Map.groupBy(all, (partition) => markers.findLeader(partition))) {
       if (leader === undefined) this.#markDone(transaction, partitions);
       else if (leader < 0) this.#retry(transaction, partitions, attempt);
       else {

@@ -3,7 +3,6 @@
  * matches at most one.
  */
 
-import { groupBy } from '#core/base/group-by.ts';
 import { verbatim } from '#core/base/message.ts';
 import { getEffectiveMinIsr } from '#core/base/min-isr.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
@@ -25,7 +24,7 @@ function classify({ leader, isr, replicas, minIsr = 1 }: DegradedPartition): Rep
 export function createReplicaRule(code: ReplicaCode): Rule {
   return ({ degradedPartitions, target }) => {
     const matching = degradedPartitions.filter((each) => classify(each) === code);
-    return [...groupBy(matching, ({ topic }) => topic)].map(([topic, partitions]) => {
+    return [...Map.groupBy(matching, ({ topic }) => topic)].map(([topic, partitions]) => {
       const missing = partitions.flatMap(({ replicas, isr }) => replicas.filter((id) => !isr.includes(id)));
       const brokers = code === 'offline-partition' ? partitions.flatMap(({ replicas }) => replicas) : missing;
       return {

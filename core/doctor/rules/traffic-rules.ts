@@ -1,5 +1,4 @@
 /** Rules about how records are produced and consumed. */
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
 import { violationMessage } from '#core/lab-api/violation-messages.ts';
@@ -43,7 +42,7 @@ export const findLagWithoutRecords: Rule = ({ lags, target }) =>
 export const findOffsetsBelowLogStart: Rule = ({ deletedOffsets, target }) => {
   const countDeleted = (each: DeletedOffset) => each.logStartOffset - each.committedOffset;
   const sorted = deletedOffsets.toSorted((a, b) => countDeleted(b) - countDeleted(a));
-  return [...groupBy(sorted, ({ groupId, topic }) => JSON.stringify([groupId, topic])).values()].map(
+  return [...Map.groupBy(sorted, ({ groupId, topic }) => JSON.stringify([groupId, topic])).values()].map(
     (all) => {
       const worst = all[0] as DeletedOffset;
       const { groupId, topic, partition, committedOffset, logStartOffset, highWatermark } = worst;
@@ -91,7 +90,7 @@ const isRoutine = ({ ending }: Redelivery) => ['left', 'stopped', 'rebalanced'].
 export const findRedeliveredRecords: Rule = ({ requests, target }) => {
   const toKey = (each: Redelivery) =>
     JSON.stringify([each.groupId, partitionName(each), isRoutine(each) || each.client]);
-  return [...groupBy(requests?.redeliveries ?? [], toKey).values()].map((all) => {
+  return [...Map.groupBy(requests?.redeliveries ?? [], toKey).values()].map((all) => {
     const latest = all.at(-1) as Redelivery;
     const { topic, partition, fromOffset: offset, groupId, client, ending, error, atMs } = latest;
     const isInfo = isRoutine(latest);

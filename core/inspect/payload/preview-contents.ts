@@ -1,5 +1,4 @@
 /** Previews the keys or the values of records that are shown together. */
-import { groupBy } from '#core/base/group-by.ts';
 import { previewEnds } from '#core/base/preview.ts';
 import { EXAMINED_MAX, previewAmong } from '#core/base/preview-among.ts';
 import { decodeText } from '#core/base/utf8.ts';
@@ -39,7 +38,7 @@ export function readContent(stored: Buffer, context: PayloadContext): Content {
 /** Returns the preview of each content among the others. */
 export function previewContents(contents: readonly Content[]): ReadonlyMap<Content, string> {
   const previews = new Map<Content, string>();
-  for (const [form, group] of groupBy(contents, (content) => content.form)) {
+  for (const [form, group] of Map.groupBy(contents, (content) => content.form)) {
     const texts = previewAmong(
       group.map(({ text }) => text),
       form,

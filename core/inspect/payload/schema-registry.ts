@@ -1,7 +1,6 @@
 /** Reads the schemas that Confluent Schema Registry and compatible registries store in Kafka. */
 
 import * as v from 'valibot';
-import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { PartitionReader } from '../pages/partition-reader.ts';
 import { readScannedRecords } from '../pages/scanned-records.ts';
@@ -43,8 +42,8 @@ export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingT
     if (bytesLeft < 0) break;
   }
   const { createAvroDecoder } = await import('./avro-decoder.ts');
-  const byId = groupBy(schemas, ({ id }) => id);
-  const byGuid = groupBy(schemas, ({ guid }) => guid);
+  const byId = Map.groupBy(schemas, ({ id }) => id);
+  const byGuid = Map.groupBy(schemas, ({ guid }) => guid);
   const byVersion = new Map(schemas.map((schema) => [toVersionKey(schema), schema]));
   const budget = { ...COMPILE_BUDGET };
   const chosen = new Map<string, Schema | undefined>();

@@ -1,6 +1,5 @@
 /** Turns a comparison into the sentences and the table that the window, the command line and the exports show. */
 import { formatMessage } from '#core/base/format-message.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { ScenarioLanguage } from '../views/scenario-text.ts';
 import {
   COMPARE_PRESETS,
@@ -154,7 +153,7 @@ function conclude(writer: Writer): readonly string[] {
   return [
     ...failures,
     ...rankings.flatMap((ranking) => describeRanking(writer, ranking)),
-    ...[...groupBy(tied, ({ leaders }) => name(...leaders))].map(([names, group]) =>
+    ...[...Map.groupBy(tied, ({ leaders }) => name(...leaders))].map(([names, group]) =>
       say('tied', { names, metrics: listMetrics(group) }),
     ),
     ...(same.length > 0 ? [say('same', { metrics: listMetrics(same) })] : []),

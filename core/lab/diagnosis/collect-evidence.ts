@@ -1,5 +1,4 @@
 import type { Clock } from '#core/base/clock.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
 import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
@@ -359,7 +358,7 @@ function readSamples(
   const logs = partitions
     .filter(({ isInternal, isEndKnown }) => !isInternal && isEndKnown)
     .sort((a, b) => countOffsets(b) - countOffsets(a));
-  const topics = [...groupBy(logs, ({ topic }) => topic).values()].flatMap((all) => {
+  const topics = [...Map.groupBy(logs, ({ topic }) => topic).values()].flatMap((all) => {
     const [largest] = all;
     return largest && countOffsets(largest) >= SAMPLE_SIZE_MIN ? { largest, all } : [];
   });

@@ -1,6 +1,5 @@
 import { isExternalInstance, isExternalProcess } from '#core/base/external-process.ts';
 import { findFirstIndex } from '#core/base/find-first-index.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import {
   isSamePartition,
   parsePartitionName,
@@ -77,7 +76,7 @@ export function findRedeliveries(history: History): Pick<RequestHistory, 'redeli
   // The offsets of a deleted topic mean nothing in a later one of its name, whose findings therefore replace them.
   const byName = new Map<string, readonly Redelivery[]>();
   for (const [partition, all] of reads.byPartition) {
-    const found = [...groupBy(all, ({ member }) => member.groupId)].flatMap(([groupId, ofGroup]) =>
+    const found = [...Map.groupBy(all, ({ member }) => member.groupId)].flatMap(([groupId, ofGroup]) =>
       groupId === undefined
         ? []
         : findRepeats(ofGroup, (read) => toUncommitted(history, partition, groupId, read)).flatMap(

@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import type { Task } from '#core/base/task.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { ExportTopicView, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
@@ -32,7 +31,7 @@ export async function listExportTopics(
   const { logs, lab, cluster } = source;
   const topics = await readSourceTopics(source, task);
   const recording = await source.readRecording();
-  const partitions = groupBy(await logs.listPartitions(task), ({ topic }) => topic);
+  const partitions = Map.groupBy(await logs.listPartitions(task), ({ topic }) => topic);
   const views: ExportTopicView[] = [];
   for (const topic of topics.filter(({ name }) => isUserTopic(name)).sort(compareTopics)) {
     const { key, name, workspace, deletedSeq } = topic;

@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Task } from '#core/base/task.ts';
 import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
@@ -95,7 +94,7 @@ export async function downloadPartitions(
   task: Task,
 ): Promise<FetchedSnapshot> {
   const { metadata } = cluster;
-  const topics = [...groupBy(views, ({ topic }) => topic)].map(([name, members]) => ({
+  const topics = [...Map.groupBy(views, ({ topic }) => topic)].map(([name, members]) => ({
     name,
     members,
     id: metadata.topic(name)?.id ?? name,
@@ -133,7 +132,7 @@ async function selectPartitions(
   const selected = (await cluster.logs.listPartitions(task)).filter(partitionFilter);
   const internal = selected.filter(({ topic }) => isCoordinatorTopic(topic));
   // If only internal topics were selected, export them regardless of their size.
-  const optional = groupBy(internal.length < selected.length ? internal : [], ({ topic }) => topic);
+  const optional = Map.groupBy(internal.length < selected.length ? internal : [], ({ topic }) => topic);
   const checks: SnapshotCheck[] = [];
   const omitted = new Set<string>();
   for (const [topic, views] of optional) {

@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import type { TopicState } from '#core/events/cluster-fields.ts';
 import { countBy, type Seq } from '#core/history/timeline.ts';
 import type { TopicSpan } from '#core/lab-api/views/story-views.ts';
@@ -17,7 +16,7 @@ export type RecordedTopic = Identity & TopicSpan & Pick<SourceTopic, 'firstSeq' 
 export function listTopicLifetimes(recording: Recording): readonly RecordedTopic[] {
   const events = listRecordedEvents(recording).filter(({ type }) => type.startsWith('topic.'));
   const { cluster, last } = recording.history;
-  const deletions = groupBy(
+  const deletions = Map.groupBy(
     events.filter((event) => event.type === 'topic.deleted'),
     ({ data }) => data.topic,
   );

@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { listUsedTopics } from '#core/history/handlers/processes.ts';
 import { previewTogether } from '#core/inspect/record-views.ts';
@@ -97,7 +96,7 @@ export async function listLanes(
       .map(read),
   );
   // The records of a topic are neighbours, whatever their partitions.
-  return [...groupBy(all, ({ topic }) => topic).values()].flatMap((group) => {
+  return [...Map.groupBy(all, ({ topic }) => topic).values()].flatMap((group) => {
     const preview = previewTogether(group.flatMap(({ batches }) => batches));
     return group.map((lane) => ({ ...lane, batches: lane.batches.map(preview) }));
   });

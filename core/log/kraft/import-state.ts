@@ -2,7 +2,6 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import { getOwn } from '#core/base/get-own.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
@@ -88,7 +87,7 @@ function listPartitionDirectories(disk: Disk, directory: string) {
     const path = `${directory}/${name}`;
     return partition !== undefined && holdsPartition(disk, path) ? [{ topic: partition.topic, path }] : [];
   });
-  return groupBy(partitions, ({ topic }) => topic);
+  return Map.groupBy(partitions, ({ topic }) => topic);
 }
 
 function importFeatures(image: MetadataImage, base: ClusterState): Partial<ClusterState> {

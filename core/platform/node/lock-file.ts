@@ -12,6 +12,7 @@ import {
   readFileSync,
   readSync,
   realpathSync,
+  rmSync,
   statSync,
   truncateSync,
   writeFileSync,
@@ -20,7 +21,6 @@ import { basename, dirname, join } from 'node:path';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { openRegularFile } from './open-regular-file.ts';
 import { isProcessAlive, readProcessStartTime } from './process-info.ts';
-import { removeFile } from './remove.ts';
 
 const GUARD_POLL_MS = 5;
 const GUARD_STALE_MS = 2_000;
@@ -53,7 +53,7 @@ export function acquireLock(file: string): { release(): void } {
     writeFileSync(path, contents);
     return createLockHandle(path);
   } finally {
-    removeFile(`${path}.guard`);
+    rmSync(`${path}.guard`, { force: true });
   }
 }
 
@@ -83,7 +83,7 @@ function createLockHandle(path: string): { release(): void } {
       heldLocks.delete(path);
       try {
         // Kafka also deletes it. Without the file, the next start need not read /proc/locks, which blocks for about 10 ms.
-        removeFile(path);
+        rmSync(path, { force: true });
       } catch {
         // A read-only folder prevents the deletion. An empty file also has no holder. If that fails too, other processes
         // can take the lock only after this one exits.
@@ -152,7 +152,8 @@ function acquireGuard(guard: string): void {
     }
     const stat = statSync(guard, { throwIfNoEntry: false });
     // Use the absolute age, because the system clock may have been set back.
-    if (stat !== undefined && Math.abs(Date.now() - stat.mtimeMs) > GUARD_STALE_MS) removeFile(guard);
+    if (stat !== undefined && Math.abs(Date.now() - stat.mtimeMs) > GUARD_STALE_MS)
+      rmSync(guard, { force: true });
     else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, GUARD_POLL_MS);
   }
   const message = `timed out waiting for ${guard}; delete that file if no other broker is starting`;

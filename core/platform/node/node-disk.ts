@@ -15,8 +15,10 @@ import {
   realpathSync,
   renameSync,
   rm,
+  rmSync,
   statfsSync,
   statSync,
+  unlinkSync,
   utimesSync,
   write,
   writeSync,
@@ -24,11 +26,10 @@ import {
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
 import type { AccessOptions, Disk, DiskEntry, DiskFile, DiskStat, LinkOptions } from '#core/base/disk.ts';
-import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { createDiskError, ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { acquireLock, findLockHolder } from './lock-file.ts';
 import { makeDirectory } from './make-directory.ts';
 import { openRegularFile } from './open-regular-file.ts';
-import { removeFile, removeRecursively } from './remove.ts';
 
 /** Windows reports these while another process, typically a virus scanner, has the file open. */
 const FILE_IN_USE_CODES = new Set(['EPERM', 'EBUSY', 'EACCES']);
@@ -127,7 +128,7 @@ export class NodeDisk implements Disk {
     } catch (error) {
       // Remove the temporary file. It would waste space, and a new data directory would not count as empty when the
       // broker next starts.
-      ignoreDiskError(() => removeFile(temporary));
+      ignoreDiskError(() => unlinkSync(temporary));
       throw error;
     } finally {
       closeSync(fd);
@@ -203,11 +204,20 @@ export class NodeDisk implements Disk {
   }
 
   remove(path: string): void {
-    removeFile(path);
+    try {
+      unlinkSync(path);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    }
   }
 
   removeDirectory(path: string): void {
-    removeRecursively(path);
+    try {
+      rmSync(path, { recursive: true, force: true });
+    } catch (error) {
+      // rmSync has no code for a failing or read-only disk.
+      throw isDiskError(error) ? error : createDiskError('EIO', path);
+    }
   }
 
   removeAsync(path: string): Promise<void> {

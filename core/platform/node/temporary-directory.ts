@@ -1,11 +1,10 @@
 /** Temporary directories. Each name contains the owner's process ID, so a later run can remove those left by a killed process. */
-import { existsSync, lstatSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { findLockHolder } from './lock-file.ts';
 import { isProcessAlive } from './process-info.ts';
-import { removeRecursively } from './remove.ts';
 
 const NAME_PATTERN = /^fencepost-[a-z]+-pid(\d+)-\w{6}$/;
 /** The empty file that proves that Fencepost created a directory. Its name alone does not. */
@@ -18,13 +17,16 @@ export function createTemporaryDirectory(purpose: 'lab' | 'broker' | 'pack' | 'b
   return path;
 }
 
-/** Removes a temporary directory. Files that are still in use, as happens on Windows, are left for a later run to remove. */
+/** Removes a temporary directory. */
 export function removeTemporaryDirectory(path: string): void {
-  ignoreDiskError(() => {
-    // The marker goes last, because the later run needs it.
-    for (const name of readdirSync(path)) if (name !== MARKER_FILE) removeRecursively(join(path, name));
-    removeRecursively(path);
-  });
+  const remove = (name: string): void => rmSync(join(path, name), { recursive: true, force: true });
+  try {
+    // The marker goes last, because a later run needs it.
+    for (const name of readdirSync(path)) if (name !== MARKER_FILE) remove(name);
+    remove('');
+  } catch {
+    // Files that are still in use, as happens on Windows, are left for a later run to remove.
+  }
 }
 
 /** Removes the current user's temporary directories whose owner has exited, unless a broker is running in them. */

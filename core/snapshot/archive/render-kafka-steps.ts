@@ -1,6 +1,5 @@
 /** The Apache Kafka commands in a snapshot's README. `npm run test:kafka -- snapshots` runs them as they are printed. */
 
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { LOG_START_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { CLUSTER_FILE, parseClusterState } from '#core/log/directory/cluster-file.ts';
@@ -53,7 +52,7 @@ function listCreateCommands({ partitions, files }: LogSnapshot): readonly string
     file &&
     parseClusterState(file.path, Buffer.concat(Array.from(file.contents(), (chunk) => Buffer.from(chunk))));
   const counts = new Map(state?.topics.map(({ name, leaderEpochs }) => [name, leaderEpochs.length]));
-  return [...groupBy(partitions, ({ topic }) => topic)].map(([topic, exported]) => {
+  return [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, exported]) => {
     const isInternal = isCoordinatorTopic(topic);
     const count = exported.reduce(
       (max, { partition }) => Math.max(max, partition + 1),

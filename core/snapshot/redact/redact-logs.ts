@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { CLEANER_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
@@ -31,7 +30,7 @@ export async function redactLogs(
   context: LogRedaction,
 ): Promise<Pick<LogSnapshot, 'partitions' | 'files' | 'checks'>> {
   const { disk, clock, directory, task } = context;
-  const byFolder = groupBy(snapshot.files, ({ path }) => getFolder(path));
+  const byFolder = Map.groupBy(snapshot.files, ({ path }) => getFolder(path));
   const rootFiles = byFolder.get('') ?? [];
   for (const file of rootFiles.filter(({ path }) =>
     [META_PROPERTIES_FILE, CLEANER_CHECKPOINT].includes(path),

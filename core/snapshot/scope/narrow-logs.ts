@@ -2,7 +2,6 @@
  * Applies the scope of an export to its log directory. The coordinators' topics keep only the records in scope, at their offsets, as
  * after compaction. Each such partition ends at its last kept record, and one without any is omitted.
  */
-import { groupBy } from '#core/base/group-by.ts';
 import type { Task } from '#core/base/task.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
@@ -42,7 +41,7 @@ export async function narrowLogs(
   context: RewriteContext,
 ): Promise<LogSnapshot> {
   const { disk, clock, task } = context;
-  const files = groupBy(snapshot.files, ({ path }) => getFolder(path));
+  const files = Map.groupBy(snapshot.files, ({ path }) => getFolder(path));
   const views = new Map(snapshot.partitions.map((view) => [partitionName(view), view]));
   const openProducers = new Map(snapshot.openProducers);
   const shared = snapshot.partitions.filter(

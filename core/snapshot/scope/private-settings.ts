@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { toPatternKey } from '#core/lab-api/record-template.ts';
 import type { ProducerSettings, RecordTopic } from '#core/lab-api/views/lab-views.ts';
@@ -33,7 +32,7 @@ export function omitPrivateSettings(
   const used = findUsedSettings(all, unsentRecords !== undefined);
   const hasMoved = ({ data }: Configured) => data.recordTopics?.slice(1).some(isOmitted);
   const omitted = new Set<AnyEvent>(
-    [...groupBy(withRecords, ({ data }) => toRecordsKey(data)).values()]
+    [...Map.groupBy(withRecords, ({ data }) => toRecordsKey(data)).values()]
       .filter((uses) => uses.some(hasMoved) || !uses.some((each) => used.has(each)))
       .flat(),
   );

@@ -1,5 +1,4 @@
 /** Decides which records of the producers' lists an export may have. */
-import { groupBy } from '#core/base/group-by.ts';
 import type { LabEvent } from '#core/events/event-bus.ts';
 import type { Experiment, ExperimentView } from '#core/lab-api/experiment/experiment.ts';
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
@@ -131,7 +130,7 @@ async function* selectLists(
   const isInScope = ({ configured: { data } }: Holder) =>
     !scope || (scope.allows(['process', data.process]) && scope.allows(['topic', data.topic]));
   for (const [id, records] of used) yield { id, records };
-  for (const [id, holders] of groupBy(present, ({ list }) => list.id)) {
+  for (const [id, holders] of Map.groupBy(present, ({ list }) => list.id)) {
     if (used.has(id)) continue;
     const { list } = holders.find(isInScope) ?? {};
     // The key is the topic that a record names, if any.

@@ -1,6 +1,5 @@
 /** Lists the topics of a source, including the deleted ones of which it still has data. */
 import type { Disk } from '#core/base/disk.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { Task } from '#core/base/task.ts';
 import { CONSUMER_OFFSETS, isInternalTopic, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { findClusterState } from '../source/directory-files.ts';
@@ -26,7 +25,7 @@ interface TopicEvidence {
 /** Returns the topics of a source. Those of one name are listed oldest first. */
 export function listSourceTopics(evidence: TopicEvidence): readonly SourceTopic[] {
   const { present, recorded = [], mentions = new Map<string, number>(), isDeleted } = evidence;
-  const byName = new Map(groupBy(recorded, ({ name }) => name));
+  const byName = new Map(Map.groupBy(recorded, ({ name }) => name));
   for (const { name, id, createdAtMs } of present) {
     const earlier = byName.get(name) ?? [];
     const last = earlier.at(-1);

@@ -2,7 +2,6 @@
  * Identifies the topics of a source. A topic can be deleted and created again, and most data names it only by its name. An event or an
  * internal record therefore belongs to the latest topic of that name that had been created at its position or time.
  */
-import { groupBy } from '#core/base/group-by.ts';
 import type { TopicState } from '#core/events/cluster-fields.ts';
 import { isUserTopic } from '#core/protocol/internal-topics.ts';
 
@@ -38,7 +37,7 @@ export class TopicChoice {
 
   constructor(all: readonly SourceTopic[], selected: readonly SourceTopic[]) {
     this.selected = selected;
-    this.#byName = groupBy(all, ({ name }) => name);
+    this.#byName = Map.groupBy(all, ({ name }) => name);
     this.#keys = new Set(selected.map(({ key }) => key));
     const omitted = new Set(all.flatMap(({ name, key }) => (this.#keys.has(key) ? [] : name)));
     this.#sharedNames = new Set(selected.flatMap(({ name }) => (omitted.has(name) ? name : [])));

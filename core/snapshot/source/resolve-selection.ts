@@ -1,5 +1,4 @@
 import type { Disk } from '#core/base/disk.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
@@ -114,7 +113,7 @@ async function findSelected(
   checks: SnapshotCheck[],
 ): Promise<readonly SourceTopic[]> {
   const byKey = new Map(topics.map((topic) => [topic.key, topic]));
-  const byName = groupBy(topics, ({ name }) => name);
+  const byName = Map.groupBy(topics, ({ name }) => name);
   const all = new TopicChoice(topics, []);
   const selected = new Map<string, SourceTopic>();
   for (const topic of selection.topics) {

@@ -2,7 +2,6 @@
  * Omits the records below a log's start offset. Kafka deletes only whole segments, and only later, so their bytes stay on disk. The one
  * segment that also has later records is rewritten, and every other file is passed on unread.
  */
-import { groupBy } from '#core/base/group-by.ts';
 import type { Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName, segmentFileName } from '#core/format/file-names.ts';
@@ -29,7 +28,7 @@ interface TrimmedLog extends TopicPartition {
  * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
  */
 export async function trimLogs(snapshot: LogSnapshot, context: RewriteContext): Promise<LogSnapshot> {
-  const files = groupBy(snapshot.files, ({ path }) => getFolder(path));
+  const files = Map.groupBy(snapshot.files, ({ path }) => getFolder(path));
   const partitions = [...snapshot.partitions];
   const [replaced, omissions] = [new Set<unknown>(), [] as SnapshotCheck[]];
   let count = 0;

@@ -1,5 +1,4 @@
 /** Tells what happened to one input, from the recorded requests and command results. */
-import { groupBy } from '#core/base/group-by.ts';
 import { joinFirst } from '#core/base/join-first.ts';
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
@@ -71,7 +70,10 @@ function* listErrorLines({ requests, aborts }: RecordTrail, fromSeq: number): It
       return [];
     return { seq: completed.seq, instance: clientId ?? '?', api, error };
   });
-  for (const group of groupBy(failed, ({ instance, api, error }) => `${instance} ${api} ${error}`).values())
+  for (const group of Map.groupBy(
+    failed,
+    ({ instance, api, error }) => `${instance} ${api} ${error}`,
+  ).values())
     for (const { seq, ...values } of group.slice(0, 1))
       yield {
         seq,
@@ -95,7 +97,7 @@ function* listInputLines({ input, reads, starts, commits }: RecordTrail): Iterab
   if (input === undefined || record === undefined) return;
   for (const start of starts)
     yield { seq: start.seq, text: violationMessage('verify.story.started', locate(start, start.clientId)) };
-  for (const [clientId, own] of groupBy(reads, (read) => read.clientId)) {
+  for (const [clientId, own] of Map.groupBy(reads, (read) => read.clientId)) {
     const values = { id: input.id, count: own.length, ...locate(record, clientId) };
     for (const { seq } of own.slice(0, 1)) yield { seq, text: violationMessage('verify.story.read', values) };
     for (const { seq } of own.slice(1).slice(-1))

@@ -1,5 +1,4 @@
 /** Finds the words in which the texts of a list differ. */
-import { groupBy } from '#core/base/group-by.ts';
 import { countShared } from '#core/base/preview-among.ts';
 
 /** Splits a text into tokens, which alternate between separators and words. The first and the last are separators, and can be empty. */
@@ -24,7 +23,7 @@ export function findDifferences(texts: readonly string[]): Map<string, readonly 
   for (const group of groups) {
     if (group.length < 2) continue;
     const token = chooseToken(group);
-    const byWord = groupBy(group, ({ tokens }) => tokens[token] ?? '');
+    const byWord = Map.groupBy(group, ({ tokens }) => tokens[token] ?? '');
     const words = [...byWord.keys()].sort();
     const start = countShared(words[0] ?? '', words.at(-1) ?? '');
     // If one word only continues another, as `**` does `*`, their last characters can read alike.

@@ -1,5 +1,4 @@
 /** Applies the rule for labels to records. A stored record that no text can tell from its neighbours is labelled with its offset. */
-import { groupBy } from '#core/base/group-by.ts';
 import { formatContent, formatRecordName } from '#core/format/record-content.ts';
 import type { RecordPosition } from '#core/lab-api/views/sequence-views.ts';
 import { measureText, type TextStyle } from '../marks/text-width.ts';
@@ -151,11 +150,11 @@ export function toNamed(key: string | null | undefined): DrawnRecord {
 }
 
 function indexRecords(records: readonly DrawnRecord[]) {
-  const byName = groupBy(records, formatRecordName);
+  const byName = Map.groupBy(records, formatRecordName);
   const values = records.flatMap(({ key, value }) => (key === null ? [] : formatContent(value)));
   return {
     byName,
-    byKey: groupBy(records, ({ key }) => key),
+    byKey: Map.groupBy(records, ({ key }) => key),
     names: new Labels([...byName.keys()], 'content'),
     values: new Labels(values, 'content'),
     originals: new Map(records.flatMap((each) => (each.original ? [[toId(each), each.original]] : []))),

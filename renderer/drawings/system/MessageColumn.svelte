@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The cards between the producers and the broker. Where there is room, each is level with its client or just below its coordinator. */
   import type { Snippet } from 'svelte';
-  import { groupBy } from '#core/base/group-by.ts';
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import type { Boxes } from './connector-layout.ts';
@@ -19,7 +18,7 @@
   const { boxes, cards, omittedCount, isStacked, controls }: Props = $props();
   const { t } = useText();
   const groups = $derived(
-    [...groupBy(cards, ({ sender }) => sender)]
+    [...Map.groupBy(cards, ({ sender }) => sender)]
       .map(([sender, members]) => {
         const box = isStacked ? undefined : boxes[sender];
         return { sender, members, top: box?.[sender.startsWith('client:') ? 'top' : 'bottom'] ?? 0 };

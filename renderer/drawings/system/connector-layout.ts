@@ -1,5 +1,4 @@
 /** Places the connectors of a system view between measured boxes. All lengths are CSS pixels from the diagram's top left corner. */
-import { groupBy } from '#core/base/group-by.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { SystemNode } from '#core/lab-api/views/system-views.ts';
 import type { MessageCard } from './message-cards.ts';
@@ -55,7 +54,7 @@ export function layoutCurves<T extends Route>(
     return { route, start: createEnd(from, to), end: createEnd(to, from) };
   });
   const ends = placed.flatMap(({ start, end }) => [start, end]).sort((a, b) => a.otherY - b.otherY);
-  for (const edge of groupBy(ends, ({ x, y }) => `${x} ${y}`).values())
+  for (const edge of Map.groupBy(ends, ({ x, y }) => `${x} ${y}`).values())
     for (const [index, end] of edge.entries()) {
       const spacing = Math.min(ANCHOR_SPACING, (2 * (end.y - end.box.top)) / (edge.length + 1));
       end.y += (index - (edge.length - 1) / 2) * spacing;

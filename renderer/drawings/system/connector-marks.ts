@@ -1,6 +1,5 @@
 /** Chooses the links of a system view that are drawn, and converts them to lines and labels. */
 
-import { groupBy } from '#core/base/group-by.ts';
 import type { Cause } from '#core/lab-api/views/cause-views.ts';
 import type { MessageOutcome, SystemLink, SystemMessage } from '#core/lab-api/views/system-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -229,7 +228,10 @@ function isOneSend(earlier: SystemMessage, later: SystemMessage): boolean {
 
 /** Joins the links to partitions that are drawn only as their topic. */
 function mergeLinks(links: readonly SystemLink[], boxes: Boxes): SystemLink[] {
-  const groups = groupBy(links, ({ from, to }) => `${resolveNode(from, boxes)}\n${resolveNode(to, boxes)}`);
+  const groups = Map.groupBy(
+    links,
+    ({ from, to }) => `${resolveNode(from, boxes)}\n${resolveNode(to, boxes)}`,
+  );
   const rank = ({ kind, message }: SystemLink) => (kind === 'revoked' ? -1 : (message?.seq ?? 0));
   return [...groups.values()].map((group) => {
     const latest = group.reduce((a, b) => (rank(b) > rank(a) ? b : a));

@@ -1,5 +1,4 @@
 /** Derives what a system view shows in detail from the selected client. */
-import { groupBy } from '#core/base/group-by.ts';
 import {
   isCondition,
   listClientOutputs,
@@ -32,7 +31,7 @@ function formatFrame({ transactionalId, groupId }: SystemClient): string {
 
 /** Groups the instances of each transactional ID and the members of each group, in order of first appearance. */
 export function listFrames(clients: readonly SystemClient[]) {
-  return [...groupBy(clients, (client) => formatFrame(client) || client.id)].map(([key, members]) => ({
+  return [...Map.groupBy(clients, (client) => formatFrame(client) || client.id)].map(([key, members]) => ({
     key,
     members,
     isFramed: members.some(formatFrame),

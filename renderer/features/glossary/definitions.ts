@@ -1,5 +1,4 @@
 /** Builds the glossary from the terms, Kafka's settings, errors, APIs and states, and searches it. */
-import { groupBy } from '#core/base/group-by.ts';
 import { parseErrorText } from '#core/doctor/errors/parse-error-text.ts';
 import { describeWithHint, diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import type { ReferenceView, SettingView } from '#core/lab-api/views/config-views.ts';
@@ -40,7 +39,7 @@ export function listDefinitions(reference: ReferenceView, text: Translator): rea
   const { settings } = reference;
   const terms = (Object.keys(SPELLINGS) as TermId[]).map((id) => defineTerm(id, settings, text));
   const covered = new Set(terms.flatMap(({ spellings }) => spellings));
-  const others = groupBy(
+  const others = Map.groupBy(
     settings.filter(({ name }) => !covered.has(name)),
     ({ name }) => name,
   );
@@ -144,7 +143,7 @@ export function findErrorId(text: string): string | undefined {
  * Errors come first: the one that Doctor would explain, and then the others from the last, which is the root cause of a stack trace.
  */
 export function findNamed(definitions: readonly Definition[], query: string): readonly Definition[] {
-  const byName = groupBy(
+  const byName = Map.groupBy(
     definitions.flatMap((definition) => definition.spellings.map((name) => ({ name, definition }))),
     ({ name }) => normalise(name),
   );

@@ -7,7 +7,6 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Folder from '@lucide/svelte/icons/folder';
   import { SvelteSet } from 'svelte/reactivity';
-  import { groupBy } from '#core/base/group-by.ts';
   import { isSamePartition } from '#core/base/topic-partition.ts';
   import { isRebuildable } from '#core/format/corruption-messages.ts';
   import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
@@ -89,7 +88,10 @@
           aria-label={text.t('logs.partitions')}
           {@attach attachRovingTabindex}
         >
-          {#each groupBy(matching.slice(0, LISTED_MAX), ({ topic }) => topic) as [topic, partitions] (topic)}
+          {#each Map.groupBy(matching.slice(0, LISTED_MAX), ({ topic }) => topic) as [
+            topic,
+            partitions,
+          ] (topic)}
             {#if partitions[0]?.isInternal}
               {const Chevron = $derived(expandedTopics.has(topic) ? ChevronDown : ChevronRight)}
               <h3>

@@ -1,6 +1,5 @@
 <script lang="ts">
   /** Names the data that retention, log recovery or expiry has removed. A dismissed item is not shown again. */
-  import { groupBy } from '#core/base/group-by.ts';
   import type { RemovalView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -12,7 +11,7 @@
   const all = $derived(labWindow.session.lab?.removals ?? []);
   const shown = $derived(all.filter(({ id }) => !dismissed.has(id)));
   const sentences = $derived(
-    [...groupBy(shown, ({ kind }) => kind)].map(([kind, items]) =>
+    [...Map.groupBy(shown, ({ kind }) => kind)].map(([kind, items]) =>
       t(`removal.${kind}`, { count: items.length, names: items.map(formatName).join(', ') }),
     ),
   );

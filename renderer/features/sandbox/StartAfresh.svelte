@@ -1,6 +1,5 @@
 <script lang="ts">
   /** The button that saves the run and empties the lab, and the confirmation of anything that would be lost. */
-  import { groupBy } from '#core/base/group-by.ts';
   import type { ResetLoss } from '#core/lab-api/views/cleanup-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -53,7 +52,7 @@
     description={t('afresh.warning', { isBuiltIn: String(source.capabilities.isBuiltIn) })}
   >
     <ul>
-      {#each groupBy(losses, ({ kind }) => kind) as [kind, items] (kind)}
+      {#each Map.groupBy(losses, ({ kind }) => kind) as [kind, items] (kind)}
         <li>
           {t(`afresh.loss.${kind}`, { count: items.length })}
           <p class="mono">

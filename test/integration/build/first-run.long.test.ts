@@ -7,8 +7,7 @@ import { pathToFileURL } from 'node:url';
 import path from 'pathe';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { copyRecursively, createTestDirectory, ROOT } from '../../support/system/files.ts';
+import { copyRecursively, createTestDirectory, ROOT, removeRecursively } from '../../support/system/files.ts';
 import { requireFeature } from '../../support/system/system-features.ts';
 
 let project: string;

@@ -10,7 +10,6 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { ByteReader } from '#core/protocol/byte-reader.ts';
 import { ByteWriter } from '#core/protocol/byte-writer.ts';
 import { FrameSplitter, toFrame } from '#core/protocol/frame.ts';
@@ -21,7 +20,7 @@ import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import { createTestDirectory } from '../system/files.ts';
+import { createTestDirectory, removeRecursively } from '../system/files.ts';
 
 const RESPONSE_TIMEOUT_MS = 60_000;
 const FRAME_MAX = 100_000_000;

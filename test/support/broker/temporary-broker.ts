@@ -2,8 +2,7 @@ import { Broker } from '#core/broker/broker.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory } from '../system/files.ts';
+import { createTestDirectory, removeRecursively } from '../system/files.ts';
 
 /** Starts a broker on a free port. Stopping it deletes its data directory. */
 export async function startTemporaryBroker(config: { readonly [key: string]: string } = {}) {

@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { readTopicId } from '#core/format/partition-metadata.ts';
@@ -18,7 +17,7 @@ export function claimDirectory(directory: string): void {
   const partitions = disk
     .list(directory)
     .flatMap(({ name, isDirectory }) => (isDirectory && parsePartitionName(name)) || []);
-  const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, found]) => ({
+  const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, found]) => ({
     name,
     id: readTopicId(disk, `${directory}/${name}-${found[0]?.partition}`) ?? randomUuid(random),
     leaderEpochs: Array(Math.max(...found.map(({ partition }) => partition)) + 1).fill(NO_LEADER_EPOCH),

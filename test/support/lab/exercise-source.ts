@@ -7,8 +7,7 @@ import type { LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory } from '../system/files.ts';
+import { createTestDirectory, removeRecursively } from '../system/files.ts';
 
 /** The calls that read opened files. The compiler requires a new one to be added to `SOURCE_CALLS`. */
 type SourceCallName = Exclude<

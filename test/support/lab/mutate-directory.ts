@@ -3,12 +3,11 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'pathe';
 import { SeededRandom } from '#core/base/seeded-random.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC, compress, decompress } from '#core/protocol/compression/compression.ts';
 import * as layout from '#core/protocol/records/batch-layout.ts';
 import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
-import { copyRecursively, fixturePath } from '../system/files.ts';
+import { copyRecursively, fixturePath, removeRecursively } from '../system/files.ts';
 
 const FIXTURES = fixturePath();
 const TEMPLATES = [

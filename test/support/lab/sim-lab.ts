@@ -21,12 +21,11 @@ import type { LessonRunView } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';
 import { SMALL_INTERNAL_TOPICS } from '../broker/replay-harness.ts';
 import { advanceUntilSettled, takeNoTime } from '../fakes/simulated-time.ts';
-import { createTestDirectory } from '../system/files.ts';
+import { createTestDirectory, removeRecursively } from '../system/files.ts';
 import { THIS_PROCESS } from './this-process.ts';
 
 const STEP_MS = 5;

@@ -5,12 +5,11 @@ import { Task } from '#core/base/task.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { type ArchiveContents, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
-import { createTestDirectory, listRecursively } from '../system/files.ts';
+import { createTestDirectory, listRecursively, removeRecursively } from '../system/files.ts';
 import { buildZip, type ForgedEntry } from './build-zip.ts';
 
 /** Writes and extracts snapshot archives in a temporary directory. */

@@ -1,8 +1,8 @@
 /** Reads the entries of a snapshot archive and writes edited ones with valid checksums. */
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
+import { removeRecursively } from '../system/files.ts';
 import { ArchiveHarness } from './archive-harness.ts';
 import { buildZip } from './build-zip.ts';
 

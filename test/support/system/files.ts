@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { dirname, join, resolve } from 'pathe';
+import { join, resolve } from 'pathe';
 
 /** The repository root. */
 export const ROOT = resolve(fileURLToPath(new URL('../../..', import.meta.url)));
@@ -55,12 +55,12 @@ export function listRecursively(directory: string): string[] {
     .map((name) => name.replaceAll(sep, '/'));
 }
 
-/** Copies a file or directory, creating its parents. `fs.cpSync` has the fault that core/platform/node/remove.ts describes. */
-export function copyRecursively(from: string, to: string, filter?: (path: string) => boolean): void {
-  if (filter?.(from) === false) return;
-  const isDirectory = fs.statSync(from).isDirectory();
-  fs.mkdirSync(isDirectory ? to : dirname(to), { recursive: true });
-  if (isDirectory)
-    for (const name of fs.readdirSync(from)) copyRecursively(`${from}/${name}`, `${to}/${name}`, filter);
-  else fs.copyFileSync(from, to);
+/** Copies a file or directory, creating its parents. */
+export function copyRecursively(from: string, to: string, filter = (_path: string) => true): void {
+  fs.cpSync(from, to, { recursive: true, dereference: true, filter: (path) => filter(resolve(path)) });
+}
+
+/** Removes a file or directory, if it exists. */
+export function removeRecursively(path: string): void {
+  fs.rmSync(path, { recursive: true, force: true });
 }

@@ -2,8 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory, ROOT } from './files.ts';
+import { createTestDirectory, ROOT, removeRecursively } from './files.ts';
 
 /** A probe receives an empty directory. If the feature is missing, it returns false or throws. */
 const FEATURES = {

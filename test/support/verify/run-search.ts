@@ -1,8 +1,7 @@
 import type { TestContext } from 'vitest';
 import { ApplicationHost } from '#core/host/application-host.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type VerifyOptions, verifyApplication } from '#core/verify/verify-application.ts';
-import { createTestDirectory } from '../system/files.ts';
+import { createTestDirectory, removeRecursively } from '../system/files.ts';
 import { WORKLOAD } from './workload.ts';
 
 /** A search starts the application several times and can wait for a minute, so it needs more than the default on a busy machine. */

@@ -109,12 +109,6 @@ export const documentsHaveOneTitle: TextRule = (file) => {
   return titles === 1 ? [] : [`${file.path}: ${titles} titles`];
 };
 
-/** Some Node versions mishandle non-ASCII Windows paths in these two functions; see core/platform/node/remove.ts. */
-export const noSyncRemoveOrCopy: TextRule = (file) =>
-  /^(core|electron|build|test)\/(?!bench|compat|tidy)/.test(file.path)
-    ? reportMatches(file, /\b(rmSync|cpSync)\(/, 'use removeRecursively or node:fs/promises')
-    : [];
-
 /** The tests that call the product's inner layers. Those of the window pass native paths, as a user does. */
 const VITEST_FILES = /^test\/(unit|integration|property|regression|simulation|wire|support(?!\/system\/))\//;
 

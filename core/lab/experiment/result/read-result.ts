@@ -1,5 +1,4 @@
 /** Turns a ledger into the result of its run. */
-import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { Copy, CopyStatus } from '#core/history/entities.ts';
 import { listOutputTopics } from '#core/history/handlers/processes.ts';
@@ -83,7 +82,7 @@ export async function readResult(
       name,
       id: `${name} ${topics.filter((each) => each.name === name).length}`,
       records: [...(byTopic.get(topic)?.values() ?? [])],
-      logs: groupBy(stored, ({ partition }) => partition),
+      logs: Map.groupBy(stored, ({ partition }) => partition),
       groups: [...topic.groups].map(([groupId, { members, received }]) => ({
         id: identifyGroup(
           groupId,
@@ -119,7 +118,7 @@ function findFirstInstances(steps: readonly ExperimentStep[]): ReadonlyMap<strin
 
 /** Returns a group's ID or, if the base has no such group, that of the one whose members it has all taken over. */
 function identifyGroup(groupId: string, letters: readonly string[], { steps }: Experiment): string {
-  const groups = groupBy(listClients(steps), ({ settings }) => settings.consumer?.groupId);
+  const groups = Map.groupBy(listClients(steps), ({ settings }) => settings.consumer?.groupId);
   const isSame = (id: string | undefined) =>
     groups.get(id)?.every(({ process }) => letters.includes(process));
   return groups.has(groupId) ? groupId : ([...groups.keys()].find((id) => id && isSame(id)) ?? groupId);
@@ -163,7 +162,7 @@ function placeCopies({ cluster }: Lab, { slots, isDeleted }: LedgerTopic): Reado
   const kept = slots.flatMap(({ copy, index }) =>
     index === 0 && copy.partition.isOnLeader(copy, PRESENT) ? copy : [],
   );
-  for (const [partition, log] of groupBy(kept, (copy) => copy.partition)) {
+  for (const [partition, log] of Map.groupBy(kept, (copy) => copy.partition)) {
     const ends = new Map<number, CopyStatus>();
     const statuses = log.toReversed().map(({ append: { marker, producerId, isTransactional } }) => {
       if (marker === '') return isTransactional ? (ends.get(producerId) ?? 'open') : 'plain';

@@ -1,6 +1,5 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { createExternalProcessId, isExternalInstance } from '#core/base/external-process.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { History } from '#core/history/history.ts';
 import { countBy, PRESENT } from '#core/history/timeline.ts';
@@ -87,7 +86,7 @@ function findClientProcess({ process: processId, data }: TimelineLine & { type: 
 
 /** Divides a timeline at each position that a baseline describes, other than the one before its first event. */
 function splitIntoPeriods(baseline: readonly TimelineLine[], lines: readonly TimelineLine[]) {
-  const bySeq = groupBy(baseline, ({ seq }) => seq);
+  const bySeq = Map.groupBy(baseline, ({ seq }) => seq);
   const first = Math.max(0, Math.min(baseline[0]?.seq ?? Infinity, (lines[0]?.seq ?? 1) - 1));
   const later = [...bySeq.keys()].filter((seq) => seq > first).sort((a, b) => a - b);
   const firstSeqs = [first, ...later.slice(0, EXCERPTS_MAX)];

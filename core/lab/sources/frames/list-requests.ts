@@ -1,5 +1,4 @@
 import { isExternalInstance } from '#core/base/external-process.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { Gap } from '#core/history/entry.ts';
 import type { ProcessLookup } from '#core/history/handlers/clients.ts';
@@ -39,7 +38,7 @@ export async function listRequests(
     const pause = task.yieldIfDue();
     if (pause !== undefined) await pause;
   }
-  for (const namesakes of groupBy([...instances], ([, clientId]) => clientId).values())
+  for (const namesakes of Map.groupBy([...instances], ([, clientId]) => clientId).values())
     if (namesakes.length > 1) for (const [name] of namesakes) clientIds.add(name);
   return {
     requests: matching.slice(0, REQUESTS_MAX).map((stored) => toRequestView(stored, findProcessId)),

@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AdminDriver } from '#core/client/admin/admin-driver.ts';
@@ -50,7 +49,7 @@ export async function pollCluster(
     const result = unreachable.get(info.leader) ?? polled.get(partitionName(info));
     if (result instanceof KafkaError && isOutage(result)) offline.set(partitionName(info), result);
   }
-  const pending = groupBy(
+  const pending = Map.groupBy(
     await readPendingOffsets(driver, omitErrors([...polled.values()])),
     ({ group }) => group,
   );

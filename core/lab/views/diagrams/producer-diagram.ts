@@ -1,4 +1,3 @@
-import { groupBy } from '#core/base/group-by.ts';
 import {
   comparePartitions,
   isSamePartition,
@@ -83,7 +82,7 @@ function matchesScope(names: readonly string[], name: string): boolean {
 }
 
 function toBatchViews(accumulator: Accumulator, at: Seq): ReadonlyMap<ProducerBatch, ProducerBatchView> {
-  const sendsByBatch = groupBy(sliceBy(accumulator.sends, at), ({ batch }) => batch);
+  const sendsByBatch = Map.groupBy(sliceBy(accumulator.sends, at), ({ batch }) => batch);
   const clockOffsetMs = accumulator.clockOffsetMs.at(at) ?? 0;
   const views = new Map<ProducerBatch, ProducerBatchView>();
   for (const batch of accumulator.batches) {

@@ -1,5 +1,4 @@
 /** Chooses the steps of a story. The preview of an export, a log snapshot, a replay page and the presenter view all show this choice. */
-import { groupBy } from '#core/base/group-by.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { classifyMoment, type Moment } from '../moments/list-moments.ts';
 
@@ -32,7 +31,7 @@ export function chooseMoments(
 } {
   const noted = new Set(pinned.map((position) => all.find(({ seq }) => seq >= position)));
   // A program's first result is kept too, or that of a short one would vanish among the commits of a busy one.
-  const outcomes = groupBy(
+  const outcomes = Map.groupBy(
     all.filter(({ weight, processId }) => weight === 'outcome' && processId),
     ({ processId }) => processId,
   );
@@ -64,7 +63,7 @@ export function chooseMoments(
  * @param incidents Oldest first.
  */
 export function rankIncidents<T>(incidents: readonly T[], getKind: (incident: T) => string): readonly T[] {
-  return [...groupBy(incidents.toReversed(), getKind).values()]
+  return [...Map.groupBy(incidents.toReversed(), getKind).values()]
     .flatMap((ofKind) => ofKind.map((incident, rank) => ({ incident, rank })))
     .sort((a, b) => a.rank - b.rank)
     .map(({ incident }) => incident);
@@ -73,7 +72,7 @@ export function rankIncidents<T>(incidents: readonly T[], getKind: (incident: T)
 /** Returns the routine steps from one incident to the next. Each topic is summarised by itself, because an export can exclude the others. */
 function summarise({ after, moments: stretch }: Stretch): readonly Moment[] {
   const routine = stretch.filter(({ isRoutine }) => isRoutine);
-  return [...groupBy(routine, ({ partition }) => partition?.topic ?? '')].flatMap(([topic, moments]) => {
+  return [...Map.groupBy(routine, ({ partition }) => partition?.topic ?? '')].flatMap(([topic, moments]) => {
     const [before, last] = [moments[EDGE_MOMENTS - 1], moments.at(-EDGE_MOMENTS - 1)];
     if (before === undefined || last === undefined || moments.length <= UNSUMMARISED_MAX)
       return moments.map((moment, index) =>

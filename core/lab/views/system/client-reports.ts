@@ -1,7 +1,6 @@
 /** The messages of a system view that the lab's own clients reported. On a remote cluster there are no others. */
 
 import { requireNonNull } from '#core/base/assert.ts';
-import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import { sliceBy } from '#core/history/timeline.ts';
@@ -22,7 +21,7 @@ export function listDeliveries({ history, at }: LabState, { id }: SystemClient):
     .listRuns(at, REPORTS_MAX)
     .filter(({ seq }) => seq > process.launchSeq && seq > history.first);
   // Markers and aborted records divide one delivery into several runs.
-  return [...groupBy(runs, ({ seq, partition }) => `${seq} ${partition}`).values()].map((delivery) => {
+  return [...Map.groupBy(runs, ({ seq, partition }) => `${seq} ${partition}`).values()].map((delivery) => {
     const { seq, partition, fromOffset } = requireNonNull(delivery[0], 'a run of offsets');
     return {
       seq,

@@ -1,6 +1,5 @@
 /** Joins the messages and assignments of a system view into links. */
 
-import { groupBy } from '#core/base/group-by.ts';
 import { prefer } from '#core/base/prefer.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { countBy } from '#core/history/timeline.ts';
@@ -47,8 +46,8 @@ export function connect(
     ...clients.flatMap((client) => listDeliveries(state, client)),
     ...transactions.flatMap((transaction) => listMarkers(state, transaction)),
   ].sort((a, b) => a.seq - b.seq);
-  const byRoute = groupBy(messages, toRouteKey);
-  const flows = groupBy(
+  const byRoute = Map.groupBy(messages, toRouteKey);
+  const flows = Map.groupBy(
     messages.filter(
       ({ name, atMs }) => (name === 'Produce' || name === 'Fetch') && nowMs - atMs < RATE_PERIOD_MS,
     ),

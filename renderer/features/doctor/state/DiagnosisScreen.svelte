@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The findings for the selected source, followed by the checks that passed or could not run. */
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
-  import { groupBy } from '#core/base/group-by.ts';
   import type { Message } from '#core/base/message.ts';
   import type { FindingView } from '#core/lab-api/views/diagnosis-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
@@ -69,7 +68,7 @@
   <ErrorBlock isBar {...formatFailure(failure, text)} />
 {:else if result}
   <Panel title={text.t('findings.list')} count={result.findings.length} isFilled>
-    {#each groupBy(result.findings, ({ severity, title }) => `${severity} ${title.text}`) as [
+    {#each Map.groupBy(result.findings, ({ severity, title }) => `${severity} ${title.text}`) as [
       key,
       findings,
     ] (key)}

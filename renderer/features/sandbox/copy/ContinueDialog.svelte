@@ -1,6 +1,5 @@
 <script lang="ts">
   /** Lists the contents of a snapshot's copy and the effect on the lab, or the reason why there can be no copy. */
-  import { groupBy } from '#core/base/group-by.ts';
   import { BackgroundJob } from '../../../app/connection/background-job.svelte.ts';
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
@@ -34,7 +33,7 @@
 
   /** Instances of one application have the same name. */
   const formatClients = (names: readonly string[]): string =>
-    [...groupBy(names, (name) => name)]
+    [...Map.groupBy(names, (name) => name)]
       .map(([name, { length }]) => (length > 1 ? t('copy.instances', { name, count: length }) : name))
       .join(', ');
 

@@ -1,6 +1,5 @@
 <script lang="ts">
   /** The sandbox's recipes. Each starts with one click. */
-  import { groupBy } from '#core/base/group-by.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { useRecipes } from './recipe-store.svelte.ts';
@@ -15,7 +14,7 @@
 </script>
 
 <ul aria-label={text.t('sandbox.suggestions')}>
-  {#each groupBy(listed, ({ subject }) => subject) as [subject, members] (subject)}
+  {#each Map.groupBy(listed, ({ subject }) => subject) as [subject, members] (subject)}
     <li>
       <h3>{text.t(`recipe.subject.${subject}`)}</h3>
       <ul>

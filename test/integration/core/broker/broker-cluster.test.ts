@@ -10,7 +10,6 @@ import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
@@ -25,7 +24,7 @@ import { SimNetwork } from '#core/sim/sim-network.ts';
 import { buildProduceRequest, TestClient } from '../../../support/broker/broker-harness.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import { advanceUntilSettled } from '../../../support/fakes/simulated-time.ts';
-import { createTestDirectory, listRecursively } from '../../../support/system/files.ts';
+import { createTestDirectory, listRecursively, removeRecursively } from '../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const CONFIG = { 'replica.lag.time.max.ms': '4000', 'broker.session.timeout.ms': '7000' };

@@ -6,7 +6,6 @@ import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
@@ -18,6 +17,7 @@ import {
   createTopic,
   produceTo,
 } from '../../../support/broker/broker-harness.ts';
+import { removeRecursively } from '../../../support/system/files.ts';
 
 let harness: BrokerHarness;
 afterEach(() => harness.end());

@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
@@ -30,7 +29,7 @@ import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-grou
 import { ConsumerGroupDescribe } from '#core/protocol/messages/69-consumer-group-describe.ts';
 import type { ApiDefinition, EncodableRequest } from '#core/protocol/schema/api.ts';
 import { buildProduceRequest, buildValueBatch, TestClient } from '../../../support/broker/broker-harness.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const platform = createNodePlatform();
 const POLL = { timeout: 20_000, interval: 5 };

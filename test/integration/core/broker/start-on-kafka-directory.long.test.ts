@@ -8,12 +8,16 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
 import { TestClient } from '../../../support/broker/broker-harness.ts';
 import type { BrokerUnderTest } from '../../../support/protocol/broker-under-test.ts';
 import { CLIENT_VERSIONS, WireProducer } from '../../../support/protocol/wire-producer.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  removeRecursively,
+} from '../../../support/system/files.ts';
 
 /** A few minutes after the fixtures were written, so that no data or transaction has expired. */
 const NOW_MS = 1_796_050_000_000;

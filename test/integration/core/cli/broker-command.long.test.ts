@@ -8,7 +8,6 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
@@ -18,6 +17,7 @@ import {
   createTestDirectory,
   fixturePath,
   listRecursively,
+  removeRecursively,
 } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 

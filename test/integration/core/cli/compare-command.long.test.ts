@@ -3,9 +3,8 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import { join } from 'pathe';
 import { afterAll, expect, test, vi } from 'vitest';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const directory = createTestDirectory();

@@ -1,9 +1,8 @@
 import { spawn } from 'node:child_process';
 import { join } from 'pathe';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 async function runDemo(
   ...args: readonly string[]

@@ -3,14 +3,13 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
   buildValueBatch,
   createTopic,
   produceTo,
   TestClient,
 } from '../../../support/broker/broker-harness.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 test('serves 300 partitions and survives 300 connections with 256 file handles', async (context) => {

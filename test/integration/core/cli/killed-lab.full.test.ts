@@ -7,11 +7,10 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import { getRendererDirectory } from '#core/host/entries.ts';
 import { type Story, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type KillableLab, launchKillableLab } from '../../../support/lab/killable-lab.ts';
 import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
 import { readEntries } from '../../../support/snapshot/edit-archive.ts';
-import { createTestDirectory, listRecursively } from '../../../support/system/files.ts';
+import { createTestDirectory, listRecursively, removeRecursively } from '../../../support/system/files.ts';
 
 const KILLS = 20;
 const WAIT = { timeout: 120_000, interval: 2 };

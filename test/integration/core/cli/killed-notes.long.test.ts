@@ -8,13 +8,12 @@ import { SeededRandom } from '#core/base/seeded-random.ts';
 import { getRendererDirectory } from '#core/host/entries.ts';
 import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
 import { type Note, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { type KillableLab, launchKillableLab } from '../../../support/lab/killable-lab.ts';
 import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
 import { sample } from '../../../support/sample.ts';
 import { readReplayPage } from '../../../support/snapshot/replay-page.ts';
-import { createTestDirectory, toNativePath } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively, toNativePath } from '../../../support/system/files.ts';
 
 const VISITS = sample([...Array(20).keys()], { long: 2 });
 

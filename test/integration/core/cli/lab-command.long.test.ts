@@ -8,11 +8,11 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import WebSocket from 'ws';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { getRendererDirectory } from '#core/host/entries.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
   copyRecursively,
   createTestDirectory,
   fixturePath,
+  removeRecursively,
   repositoryPath,
   toNativePath,
 } from '../../../support/system/files.ts';

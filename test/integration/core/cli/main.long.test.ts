@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { findTerminalResponse } from '../../../../electron/command-line.ts';
 import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
-import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import { createTestDirectory, fixturePath, removeRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 describe('usage errors', () => {

@@ -1,9 +1,8 @@
 import { spawn } from 'node:child_process';
 import { join } from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_PATH } from '../../../support/system/cli.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 function fencepost(
   ...args: readonly string[]

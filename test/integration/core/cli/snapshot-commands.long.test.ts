@@ -12,9 +12,8 @@ import {
 import { join } from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_PATH } from '../../../support/system/cli.ts';
-import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
+import { copyRecursively, createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const data = 'test/fixtures/log-dirs/txn-basic/data';

@@ -2,9 +2,8 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { join } from 'pathe';
 import { afterAll, expect, test } from 'vitest';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_PATH } from '../../../support/system/cli.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const NOT_UTF8 = 'it is not UTF-8 text; in Notepad';
 const directory = createTestDirectory();

@@ -8,10 +8,9 @@ import { checkConnection } from '#core/client/check-connection.ts';
 import type { ClientProperties } from '#core/client/security/client-properties.ts';
 import { loadConnectionSettings } from '#core/client/security/load-connection-settings.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { ScriptedBroker } from '../../../support/client/scripted-broker.ts';
 import { MUTUAL_TLS, readPem, TLS, useStore } from '../../../support/client/security-properties.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const platform = createNodePlatform();
 const VALID: ClientProperties = MUTUAL_TLS['PEM files'];

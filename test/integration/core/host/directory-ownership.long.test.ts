@@ -7,13 +7,13 @@ import { readClusterState } from '#core/log/directory/cluster-file.ts';
 import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import {
   copyRecursively,
   createTestDirectory,
   fixturePath,
   listRecursively,
+  removeRecursively,
 } from '../../../support/system/files.ts';
 
 const FIXTURES = fixturePath('kafka-directories');

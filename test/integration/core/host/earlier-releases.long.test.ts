@@ -8,11 +8,15 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { Written } from '../../../support/lab/record-release.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 import { getLines, readEntries, writeEntries } from '../../../support/snapshot/edit-archive.ts';
-import { createTestDirectory, fixturePath, listRecursively } from '../../../support/system/files.ts';
+import {
+  createTestDirectory,
+  fixturePath,
+  listRecursively,
+  removeRecursively,
+} from '../../../support/system/files.ts';
 
 const RELEASES = fs.readdirSync(fixturePath('releases')).filter((name) => name !== 'README.md');
 

@@ -5,9 +5,8 @@ import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { writeLargeSegment } from '../../../support/large-segment.ts';
-import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import { createTestDirectory, fixturePath, removeRecursively } from '../../../support/system/files.ts';
 
 const DATA = fixturePath('log-dirs/txn-basic/data');
 const allPartitions = { topic: null, partition: 0, depth: 'contents' } as const;

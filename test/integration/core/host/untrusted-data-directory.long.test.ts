@@ -9,9 +9,13 @@ import type { RunningLab } from '#core/host/running-lab.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { runCli } from '../../../support/system/cli.ts';
-import { copyRecursively, createTestDirectory, listRecursively } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  listRecursively,
+  removeRecursively,
+} from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const SEGMENT = '00000000000000000000';

@@ -14,10 +14,14 @@ import { createLabCalls } from '#core/lab/calls/lab-calls.ts';
 import { createVerifyCalls } from '#core/lab/calls/verify-calls.ts';
 import { DEFAULT_APPLICATION } from '#core/lab-api/verify-contract.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { getBroker } from '../../../support/lab/embedded-broker.ts';
-import { copyRecursively, createTestDirectory, toNativePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  removeRecursively,
+  toNativePath,
+} from '../../../support/system/files.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
 import { hasFeature, requireFeature } from '../../../support/system/system-features.ts';
 import { createUserEnvironment } from '../../../support/system/user-environment.ts';

@@ -4,11 +4,10 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { claimDirectory } from '../../../support/lab/claim-directory.ts';
 import { failSavingRuns } from '../../../support/lab/fail-saving-runs.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const RECORDS = [0, 1, 2].map((partition) => ({ partition, key: 'k', value: 'v' }));
 

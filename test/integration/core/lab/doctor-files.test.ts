@@ -3,12 +3,12 @@ import fs from 'node:fs';
 import path from 'pathe';
 import { expect, it, onTestFinished } from 'vitest';
 import { formatDiagnosisJson, formatDiagnosisText } from '#core/cli/format-diagnosis.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
 import {
   copyRecursively,
   createTestDirectory,
   fixturePath,
+  removeRecursively,
   toNativePath,
 } from '../../../support/system/files.ts';
 

@@ -4,11 +4,15 @@ import { join } from 'pathe';
 import { expect, onTestFinished, test } from 'vitest';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { LEADER_EPOCH_FILE, segmentFileName } from '#core/format/file-names.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { getPartitionLog } from '../../../support/lab/embedded-broker.ts';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
-import { copyRecursively, createTestDirectory, toNativePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  removeRecursively,
+  toNativePath,
+} from '../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const CODE = 'offset-below-log-start';

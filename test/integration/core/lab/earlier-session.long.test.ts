@@ -3,11 +3,10 @@ import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { LabClient } from '#core/lab-api/client.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createProducerSettings, waitForProcess } from '../../../support/lab/running-lab.ts';
 import { sendRecords } from '../../../support/lab/send-records.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 describe('a lab restarted on an existing data directory', () => {
   const directory = createTestDirectory();

@@ -12,7 +12,6 @@ import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-vie
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { startLabWithClient } from '../../../support/lab/running-lab.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
@@ -21,6 +20,7 @@ import {
   createTestDirectory,
   fixturePath,
   listRecursively,
+  removeRecursively,
 } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 

@@ -14,7 +14,6 @@ import { readRecords } from '#core/lab-api/records/read-records.ts';
 import { LIST_BYTES_MAX, LIST_RECORDS_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { deleteRecords } from '../../../support/lab/delete-records.ts';
 import { EVERYTHING, ReplayLab } from '../../../support/lab/replay-lab.ts';
@@ -23,7 +22,7 @@ import { SimLab } from '../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 import { readEntries, setLines, writeEntries } from '../../../support/snapshot/edit-archive.ts';
-import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
+import { copyRecursively, createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const WAIT = { timeout: 60_000 };
 const A = { process: 'A' };

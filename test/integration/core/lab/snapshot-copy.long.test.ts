@@ -6,7 +6,6 @@ import { readRunText } from '#core/lab/export/drafts.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { fillBeyondLimit } from '../../../support/lab/fill-beyond-limit.ts';
 import { sendRecords } from '../../../support/lab/send-records.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
@@ -17,7 +16,7 @@ import {
   setLines,
   writeEntries,
 } from '../../../support/snapshot/edit-archive.ts';
-import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
+import { copyRecursively, createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const YEAR_MS = 365 * 24 * 3600 * 1000;
 const WAIT = { timeout: 60_000 };

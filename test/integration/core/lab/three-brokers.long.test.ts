@@ -10,8 +10,8 @@ import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
 import { EmbeddedCluster } from '#core/lab/sources/embedded/embedded-cluster.ts';
 import { toLogSource } from '#core/lab/sources/logs/cluster-source.ts';
 import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
+import { removeRecursively } from '../../../support/system/files.ts';
 
 const RECORD = { partition: 0, key: 'k', value: 'v' };
 const ORDERS = { topic: 'orders', partition: 0 };

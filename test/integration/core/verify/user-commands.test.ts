@@ -2,9 +2,8 @@ import fs from 'node:fs';
 import { expect, type TestContext, test } from 'vitest';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CommandRunner } from '#core/verify/trial/user-commands.ts';
-import { createTestDirectory, listRecursively } from '../../../support/system/files.ts';
+import { createTestDirectory, listRecursively, removeRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 function read({ onTestFinished }: TestContext, script: string) {

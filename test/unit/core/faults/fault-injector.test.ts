@@ -5,13 +5,12 @@ import { readFaultRules } from '#core/cli/read-fault-rules.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { FaultInjector } from '#core/faults/fault-injector.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { Interceptor, PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const RULE: FaultRule = { match: {}, action: { kind: 'loseRequest' } };
 const EXCHANGE = {

@@ -4,10 +4,9 @@ import { Task } from '#core/base/task.ts';
 import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
-import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
+import { copyRecursively, fixturePath, removeRecursively } from '../../../support/system/files.ts';
 
 const SEGMENT = 'logbook-0/00000000000000000000.log';
 let archives: ArchiveHarness;

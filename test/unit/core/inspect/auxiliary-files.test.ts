@@ -8,12 +8,12 @@ import {
 } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
   copyRecursively,
   createTestDirectory,
   fixturePath,
   listRecursively,
+  removeRecursively,
 } from '../../../support/system/files.ts';
 
 const LOG_DIRS = fixturePath('log-dirs');

@@ -5,10 +5,9 @@ import { Task } from '#core/base/task.ts';
 import { inspect, searchFiles } from '#core/inspect/inspect.ts';
 import { renderPartition } from '#core/inspect/render-text.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { createEvent, createFramed, STATUSES } from '../../../support/long-events.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const { disk, clock } = createNodePlatform();
 const fromHex = (hex: string) => Buffer.from(hex, 'hex');

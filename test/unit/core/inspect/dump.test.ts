@@ -9,13 +9,13 @@ import {
   type DumpOutput,
 } from '#core/inspect/dump/dump-context.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import {
   copyRecursively,
   createTestDirectory,
   fixturePath,
   listRecursively,
+  removeRecursively,
 } from '../../../support/system/files.ts';
 
 const FIXTURES = fixturePath();

@@ -6,12 +6,11 @@ import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findRecord, readRecordAt } from '#core/inspect/pages/find-record.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const RECORD_COUNT = 100_000;
 const disk = new NodeDisk();

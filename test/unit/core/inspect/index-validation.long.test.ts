@@ -7,8 +7,12 @@ import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  removeRecursively,
+} from '../../../support/system/files.ts';
 
 const { clock, disk } = createNodePlatform();
 let folder: string;

@@ -8,11 +8,10 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { type ScanStep, SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const MB = 1024 * 1024;
 const disk = new NodeDisk();

@@ -11,8 +11,12 @@ import type {
   PartitionSummaryView,
 } from '#core/inspect/views/summary-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  removeRecursively,
+} from '../../../support/system/files.ts';
 
 const LOG_DIRS = fixturePath('log-dirs');
 

@@ -9,11 +9,10 @@ import { type BatchPageRequest, readBatchPage } from '#core/inspect/pages/read-p
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { type LargeSegment, writeLargeSegment } from '../../../support/large-segment.ts';
 import { buildTestBatch, buildTestMarker } from '../../../support/log-harness.ts';
-import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import { createTestDirectory, fixturePath, removeRecursively } from '../../../support/system/files.ts';
 
 const { disk, clock } = createNodePlatform();
 const createControl = (): Task => new Task({ clock });

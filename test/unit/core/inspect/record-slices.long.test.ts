@@ -8,12 +8,11 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createLiveReader } from '#core/lab/sources/embedded/live-partition-reader.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { append, buildTestBatch, createOrders, LogHarness } from '../../../support/log-harness.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const RECORD_COUNT = 100_000;
 /** The log has three batches: offsets 0 to 1, 2 to 100,001, and 100,002. */

@@ -6,8 +6,12 @@ import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { StartUpEffect } from '#core/inspect/views/startup-messages.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  removeRecursively,
+} from '../../../support/system/files.ts';
 
 interface Observation {
   readonly changed: readonly string[];

@@ -18,10 +18,14 @@ import type { PartitionReport } from '#core/inspect/transactions/partition-repor
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { BufferFile } from '../../../support/fakes/buffer-file.ts';
 import { type DiskOperation, FailingDisk } from '../../../support/fakes/failing-disk.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  removeRecursively,
+} from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const LOG_DIRS = fixturePath('log-dirs');
@@ -46,7 +50,6 @@ beforeEach(() => {
   logs = fs.readdirSync(`${directory}/rolled-0`).filter((name) => name.endsWith('.log'));
   middle = logs[Math.floor(logs.length / 2)] as string;
 });
-// `removeRecursively` cannot remove a name that is not UTF-8.
 afterEach(() => fs.promises.rm(parent, { recursive: true, force: true }));
 
 function injectError(code: string, operation: DiskOperation, end: string): void {

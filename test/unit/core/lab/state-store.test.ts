@@ -6,9 +6,8 @@ import { NewerRevisionError } from '#core/base/stored-format.ts';
 import { clearProgress, readProgress } from '#core/lab/runs/lessons/course-progress.ts';
 import { rejectUnreadableState, StateStore } from '#core/lab/state-store.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 describe('StateStore', () => {
   let directory: string;

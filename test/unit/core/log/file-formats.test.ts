@@ -24,8 +24,7 @@ import {
 } from '#core/log/producer-state/producer-snapshot.ts';
 import { OpenFileCache } from '#core/log/segment/open-file-cache.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import { createTestDirectory, fixturePath, removeRecursively } from '../../../support/system/files.ts';
 
 const disk = new NodeDisk();
 let directory: string;

@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { append, buildTestBatch, createOrders, LogHarness, START_MS } from '../../../support/log-harness.ts';
+import { removeRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };

@@ -2,8 +2,7 @@ import fs from 'node:fs';
 import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { makeDirectory } from '#core/platform/node/make-directory.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 let directory: string;

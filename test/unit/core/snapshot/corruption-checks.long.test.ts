@@ -2,11 +2,10 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { formatSnapshotCheck } from '#core/cli/format-snapshot-check.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
-import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
+import { copyRecursively, fixturePath, removeRecursively } from '../../../support/system/files.ts';
 
 const LOG = '00000000000000000000.log';
 

@@ -3,12 +3,11 @@ import { Task } from '#core/base/task.ts';
 import { createTransactionMetadata } from '#core/coordinator/transaction/transaction-metadata.ts';
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { FetchedBatches, LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { PartitionDownload } from '#core/snapshot/fetch/partition-download.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 test('discards prepared transactions and checksums when retention restarts the download', async () => {
   const { disk, clock } = createNodePlatform();

@@ -5,7 +5,6 @@ import { encodeTransactionRecord } from '#core/coordinator/transaction/transacti
 import type { PreparedTransactionView } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
@@ -20,7 +19,7 @@ import {
   topicConfig,
 } from '../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
-import { copyRecursively } from '../../../support/system/files.ts';
+import { copyRecursively, removeRecursively } from '../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const CLEAN_SHUTDOWN = '.kafka_cleanshutdown';

@@ -12,14 +12,18 @@ import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Disk } from '#core/base/disk.ts';
 import { Task } from '#core/base/task.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
-import { copyRecursively, fixturePath, listRecursively } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  fixturePath,
+  listRecursively,
+  removeRecursively,
+} from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const RECOVERY_POINTS = 'recovery-point-offset-checkpoint';

@@ -7,14 +7,13 @@ import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { formatOffsetCheckpoint } from '#core/log/directory/checkpoint-file.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { trimLogs } from '#core/snapshot/source/trim-logs.ts';
 import { sample } from '../../../support/sample.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
-import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
+import { copyRecursively, fixturePath, removeRecursively } from '../../../support/system/files.ts';
 
 const FIXTURES = [
   'txn-basic',

@@ -1,13 +1,12 @@
 import { existsSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { sample } from '../../../support/sample.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
-import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
+import { copyRecursively, fixturePath, removeRecursively } from '../../../support/system/files.ts';
 
 const LOG = 'logs/orders-0/00000000000000000000.log';
 

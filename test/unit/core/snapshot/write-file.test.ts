@@ -1,8 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { writeAtomically } from '#core/snapshot/save/write-file.ts';
-import { createTestDirectory, listRecursively } from '../../../support/system/files.ts';
+import { createTestDirectory, listRecursively, removeRecursively } from '../../../support/system/files.ts';
 
 it('keeps the earlier export unless the new one has reached the device', async ({ onTestFinished }) => {
   const folder = createTestDirectory();

@@ -3,7 +3,6 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
@@ -13,7 +12,7 @@ import {
   produceTo,
   TestClient,
 } from '../../../../support/broker/broker-harness.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 const WRITE_COUNT = 5;
 

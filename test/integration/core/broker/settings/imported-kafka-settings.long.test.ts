@@ -6,10 +6,9 @@ import { EventBus } from '#core/events/event-bus.ts';
 import { readClusterState } from '#core/log/directory/cluster-file.ts';
 import { MetadataImage } from '#core/log/kraft/metadata-log.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { ArchiveHarness } from '../../../../support/snapshot/archive-harness.ts';
-import { copyRecursively, fixturePath } from '../../../../support/system/files.ts';
+import { copyRecursively, fixturePath, removeRecursively } from '../../../../support/system/files.ts';
 
 const METADATA_LOG = '__cluster_metadata-0/00000000000000000000.log';
 const SNAPSHOT = '__cluster_metadata-0/00000000000000000049-0000000001.checkpoint';

@@ -8,7 +8,6 @@ import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { AlterConfigs } from '#core/protocol/messages/33-alter-configs.ts';
@@ -24,7 +23,7 @@ import {
 import { sendRecords } from '../../../../support/lab/send-records.ts';
 import { type Entries, getLines, readEntries } from '../../../../support/snapshot/edit-archive.ts';
 import { runCli } from '../../../../support/system/cli.ts';
-import { createTestDirectory, fixturePath } from '../../../../support/system/files.ts';
+import { createTestDirectory, fixturePath, removeRecursively } from '../../../../support/system/files.ts';
 import { requireFeature } from '../../../../support/system/system-features.ts';
 
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };

@@ -6,12 +6,11 @@ import { startLab } from '#core/host/start-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { startProgramLab } from '../../../../support/lab/external-programs.ts';
 import { EVERYTHING, type ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
 import { startUsedLab } from '../../../../support/lab/used-lab.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 const getSavedRuns = ({ savedRuns }: Lab) => requireNonNull(savedRuns, 'the saved runs');
 const saveLive = ({ sim }: ReplayLab) => sim.settle(getSavedRuns(sim.lab).saveBeforeRestart());

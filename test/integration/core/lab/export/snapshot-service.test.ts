@@ -11,9 +11,13 @@ import type {
   SnapshotArchiveView,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  removeRecursively,
+} from '../../../../support/system/files.ts';
 
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 

@@ -1,9 +1,8 @@
 import { join } from 'pathe';
 import { expect, onTestFinished, test } from 'vitest';
 import { toRunSourceId } from '#core/lab/runs/scenarios/run-source.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 test.each(['acks-and-leader-failure', 'below-min-isr', 'prepared-commit-failover'])(
   'exports the logs, requests and results of the temporary cluster of %s',

@@ -1,9 +1,8 @@
 import { join } from 'pathe';
 import { expect, onTestFinished, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 

@@ -4,7 +4,6 @@ import { SeededRandom } from '#core/base/seeded-random.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
 import { pressAtRandom } from '../../../../support/lab/experiment-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
@@ -22,7 +21,7 @@ import {
 import { exaggerateArchive } from '../../../../support/snapshot/exaggerate-archive.ts';
 import { createFuzzedEntries, listSeeds, ORIGINALS } from '../../../../support/snapshot/fuzzed-snapshots.ts';
 import { mutateArchive, mutateDocument } from '../../../../support/snapshot/mutate-archive.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 const SEEDS = sample(listSeeds('1-6'), { long: 1 });
 const TIMELINE = 'timeline.ndjson';

@@ -9,10 +9,9 @@ import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { THIS_PROCESS } from '../../../../support/lab/this-process.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 const PLAN: ComparePlan = { setting: 'compression.type', values: ['none', 'gzip'], partitions: 1, rate: 0 };
 const ORDERS = Array.from({ length: 600 }, (_, n): ListRecord => {

@@ -10,8 +10,7 @@ import { TOPIC_SYNONYMS } from '#core/config/broker/topic-config.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { ClusterFile, readClusterState } from '#core/log/directory/cluster-file.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 let directory: string;
 beforeEach(() => {

@@ -4,7 +4,6 @@ import { expect, it } from 'vitest';
 import { type ClientProperties, parseClientProperties } from '#core/client/security/client-properties.ts';
 import { loadConnectionSettings } from '#core/client/security/load-connection-settings.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
   readPem,
   TLS,
@@ -12,7 +11,7 @@ import {
   useSasl,
   useStore,
 } from '../../../../support/client/security-properties.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 function load(properties: ClientProperties) {
   return loadConnectionSettings(

@@ -4,8 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ClusterFile, readClusterState } from '#core/log/directory/cluster-file.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 let directory: string;
 beforeEach(() => {

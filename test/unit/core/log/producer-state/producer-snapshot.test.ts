@@ -2,9 +2,8 @@ import { mkdirSync, readdirSync, unlinkSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { ProducerSnapshotFiles } from '#core/log/producer-state/producer-snapshot.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { append, buildTestBatch, createOrders, LogHarness } from '../../../../support/log-harness.ts';
-import { createTestDirectory } from '../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 test('lists each producer snapshot file once, in offset order, and replaces its whole contents', () => {
   const directory = createTestDirectory();

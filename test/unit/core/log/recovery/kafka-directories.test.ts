@@ -2,9 +2,8 @@ import { readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LogManager } from '#core/log/log-manager.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { LogHarness, topicConfig } from '../../../../support/log-harness.ts';
-import { fixturePath } from '../../../../support/system/files.ts';
+import { fixturePath, removeRecursively } from '../../../../support/system/files.ts';
 
 /** Minutes after the fixtures were written, so that no producer id has expired. */
 const NOW_MS = 1_796_050_000_000;

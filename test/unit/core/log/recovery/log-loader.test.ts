@@ -2,9 +2,9 @@ import { appendFileSync, readFileSync, renameSync, truncateSync, writeFileSync }
 import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../../support/fakes/failing-disk.ts';
 import { LogHarness } from '../../../../support/log-harness.ts';
+import { removeRecursively } from '../../../../support/system/files.ts';
 
 const NOW_MS = 1_796_050_000_000;
 const BASE = { topic: 'base', partition: 0 };

@@ -3,7 +3,6 @@ import { join } from 'pathe';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { AppendResult } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { ConfigOverrides } from '../../../../support/log-harness.ts';
 import {
   append,
@@ -14,7 +13,7 @@ import {
   LogHarness,
   topicConfig,
 } from '../../../../support/log-harness.ts';
-import { copyRecursively } from '../../../../support/system/files.ts';
+import { copyRecursively, removeRecursively } from '../../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const PRODUCER_ID = 7;

@@ -7,7 +7,6 @@ import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { LogManager } from '#core/log/log-manager.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
   append,
   appendMarker,
@@ -19,7 +18,7 @@ import {
   START_MS,
   topicConfig,
 } from '../../../../support/log-harness.ts';
-import { copyRecursively, createTestDirectory } from '../../../../support/system/files.ts';
+import { copyRecursively, createTestDirectory, removeRecursively } from '../../../../support/system/files.ts';
 
 /** A clock that advances 1 ms each time it is read, so that time slices can be measured deterministically. */
 class CountingClock implements Clock {

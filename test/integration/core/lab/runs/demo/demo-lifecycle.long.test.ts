@@ -5,11 +5,10 @@ import { startLab } from '#core/host/start-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { DemoStep } from '#core/lab-api/views/demo-views.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { playDemo } from '../../../../../support/lab/demo-driver.ts';
 import { getBroker, getPartitionLog } from '../../../../../support/lab/embedded-broker.ts';
 import { sendExternally } from '../../../../../support/lab/external-client.ts';
-import { createTestDirectory } from '../../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../../support/system/files.ts';
 
 const START = { kind: 'start', producer: 'A' } as const;
 const FRESH = {

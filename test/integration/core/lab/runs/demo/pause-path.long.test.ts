@@ -9,10 +9,9 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type DemoView, isInProgress } from '#core/lab-api/views/demo-views.ts';
 import type { LaneView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { playDemo } from '../../../../../support/lab/demo-driver.ts';
 import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
-import { createTestDirectory } from '../../../../../support/system/files.ts';
+import { createTestDirectory, removeRecursively } from '../../../../../support/system/files.ts';
 import { hasFeature } from '../../../../../support/system/system-features.ts';
 
 describe.each<TransactionVersion>([1, 2])(

@@ -9,14 +9,18 @@ import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { CallName } from '#core/lab-api/contract.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { BatchBuilder, NO_PRODUCER } from '#core/protocol/records/batch-builder.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../../support/lab/exercise-source.ts';
 import { createMutatedDirectory } from '../../../../../support/lab/mutate-directory.ts';
 import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
 import { sample } from '../../../../../support/sample.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  removeRecursively,
+} from '../../../../../support/system/files.ts';
 import { hasFeature, requireFeature } from '../../../../../support/system/system-features.ts';
 
 const TEMPLATE = fixturePath('log-dirs/txn-basic/data');

@@ -10,11 +10,14 @@ import type { LabClient } from '#core/lab-api/client.ts';
 import { type CallName, labContract } from '#core/lab-api/contract.ts';
 import { createErrorReport } from '#core/lab-api/diagnostics.ts';
 import { DEFAULT_APPLICATION } from '#core/lab-api/verify-contract.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type Exchange, PASS } from '#core/protocol/interceptor.ts';
 import { createProducerSettings, startLabWithClient } from '../../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../../support/lab/sandbox-lab.ts';
-import { createTestDirectory, listRecursively } from '../../../../../support/system/files.ts';
+import {
+  createTestDirectory,
+  listRecursively,
+  removeRecursively,
+} from '../../../../../support/system/files.ts';
 
 const SECRET = 'correct-horse-battery';
 /** Written independently of the client's own allow-list. */

@@ -5,13 +5,17 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { DirectoryLogSource } from '#core/lab/sources/files/directory-log-source.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
 import { RecordingScanWorker } from '../../../../../support/fakes/recording-scan-worker.ts';
 import { buildTestBatch } from '../../../../../support/log-harness.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  removeRecursively,
+} from '../../../../../support/system/files.ts';
 import { requireFeature } from '../../../../../support/system/system-features.ts';
 
 const { disk, clock } = createNodePlatform();

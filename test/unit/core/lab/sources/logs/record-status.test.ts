@@ -13,7 +13,6 @@ import { reportPartition } from '#core/inspect/transactions/partition-report.ts'
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createLiveReader } from '#core/lab/sources/embedded/live-partition-reader.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { removeRecursively } from '#core/platform/node/remove.ts';
 import { ATTRIBUTES, LENGTH, RECORD_COUNT } from '#core/protocol/records/batch-layout.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
@@ -29,7 +28,7 @@ import {
   createOrders,
   LogHarness,
 } from '../../../../../support/log-harness.ts';
-import { copyRecursively, fixturePath } from '../../../../../support/system/files.ts';
+import { copyRecursively, fixturePath, removeRecursively } from '../../../../../support/system/files.ts';
 
 /** A partition as recorded from Apache Kafka, with the offsets that Java consumers received. */
 interface RecordedPartition extends TopicPartition {
