@@ -10,7 +10,7 @@ import { DecodeError } from '#core/protocol/byte-reader.ts';
 import {
   CODEC,
   type CodecName,
-  canCompressSync,
+  canRunSync,
   getCompressionLevel,
 } from '#core/protocol/compression/compression.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
@@ -187,7 +187,7 @@ function recompress(
     if (result.size > context.config['max.message.bytes']) return messageTooLarge(result, context.config);
     return { batch: result, logAppendTimeMs };
   };
-  return canCompressSync(codec, bytes.length) ? finish(buildBatch(init)) : buildBatchAsync(init).then(finish);
+  return canRunSync(codec, bytes.length) ? finish(buildBatch(init)) : buildBatchAsync(init).then(finish);
 }
 
 function collectRecords(batch: RecordBatch, bytes: Buffer): BatchInit['records'] {

@@ -1,19 +1,17 @@
 /**
  * Compresses and decompresses record batch payloads by codec ID.
  *
- * Small batches are processed synchronously, large ones in the thread pool to avoid blocking the event loop. zstd is
- * async-only in Electron 25. Use `canCompressSync` and `canDecompressSync` to choose. Decompression always has an
- * output limit.
+ * Small batches are processed synchronously, large ones in the thread pool to avoid blocking the event loop. Use `canRunSync`
+ * to choose. Decompression always has an output limit.
  * @see Kafka's `CompressionType`
  */
-import { assert } from '#core/base/assert.ts';
 import { threadPool } from '#core/base/thread-pool.ts';
 import { decodeMessage } from '../decode-messages.ts';
 import { CompressionError } from './compression-error.ts';
 import { compressGzip, compressGzipAsync, decompressGzip, decompressGzipAsync } from './gzip.ts';
 import { compressLz4, compressLz4Async, decompressLz4, decompressLz4Async } from './lz4.ts';
 import { compressSnappy, compressSnappyAsync, decompressSnappy, decompressSnappyAsync } from './snappy.ts';
-import { compressZstd, compressZstdAsync, decompressZstd, decompressZstdAsync, isZstdSync } from './zstd.ts';
+import { compressZstd, compressZstdAsync, decompressZstd, decompressZstdAsync } from './zstd.ts';
 
 /** The `compression.type` names, indexed by codec ID. */
 export const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
@@ -40,27 +38,13 @@ export const SYNC_SIZE_MAX = 65536;
 /** Default limit on a batch's decompressed size (256 MiB): above any realistic batch, but safe to allocate. */
 export const DECOMPRESSED_SIZE_MAX = 268435456;
 
-/** Returns true if `decompress` may be used for `size` compressed bytes; otherwise use `decompressAsync`. */
-export function canDecompressSync(codec: number, size: number): boolean {
-  return canRunSync(codec, size);
-}
-
-/** Returns true if `compress` may be used for `size` bytes; otherwise use `compressAsync`. */
-export function canCompressSync(codec: number, size: number): boolean {
-  return canRunSync(codec, size);
-}
-
-function canRunSync(codec: number, size: number): boolean {
-  return codec === CODEC.none || (size < SYNC_SIZE_MAX && hasSyncSupport(codec));
-}
-
-/** Returns true if this runtime has a synchronous implementation of the codec. */
-export function hasSyncSupport(codec: number): boolean {
-  return codec !== CODEC.zstd || isZstdSync;
+/** Returns true if `compress` or `decompress` may be used for `size` bytes of input; otherwise use its asynchronous form. */
+export function canRunSync(codec: number, size: number): boolean {
+  return codec === CODEC.none || size < SYNC_SIZE_MAX;
 }
 
 /**
- * Compresses synchronously; large input blocks the event loop. Requires `hasSyncSupport`.
+ * Compresses synchronously; large input blocks the event loop.
  * @param level 1 to 9 or −1 for gzip, −131072 to 22 for zstd. Ignored for lz4 and snappy.
  */
 export function compress(codec: number, bytes: Buffer, level?: number): Buffer {
@@ -74,7 +58,6 @@ export function compress(codec: number, bytes: Buffer, level?: number): Buffer {
     case CODEC.lz4:
       return compressLz4(bytes);
     case CODEC.zstd:
-      assert(isZstdSync, 'synchronous zstd requires zstd in node:zlib');
       return compressZstd(bytes, level);
     default:
       throw unknownCodecError(codec);
@@ -104,7 +87,7 @@ async function compressInPool(codec: number, bytes: Buffer, level?: number): Pro
 }
 
 /**
- * Decompresses synchronously. Requires `hasSyncSupport`.
+ * Decompresses synchronously.
  * @throws {CompressionError} If the codec is unknown, the data is corrupt or the output exceeds `maxSize` bytes.
  */
 export function decompress(codec: number, bytes: Buffer, maxSize = DECOMPRESSED_SIZE_MAX): Buffer {
@@ -118,7 +101,6 @@ export function decompress(codec: number, bytes: Buffer, maxSize = DECOMPRESSED_
     case CODEC.lz4:
       return decompressLz4(bytes, maxSize);
     case CODEC.zstd:
-      assert(isZstdSync, 'synchronous zstd requires zstd in node:zlib');
       return decompressZstd(bytes, maxSize);
     default:
       throw unknownCodecError(codec);
@@ -126,9 +108,8 @@ export function decompress(codec: number, bytes: Buffer, maxSize = DECOMPRESSED_
 }
 
 /**
- * Like `decompress`, but runs in the thread pool and supports every codec.
- * @param limitsMemory If true, `maxSize` also limits peak memory. In Electron 25, zstd data is then rejected if the upper bound on its
- *   decompressed size exceeds `maxSize`.
+ * Like `decompress`, but runs in the thread pool.
+ * @param limitsMemory If true, `maxSize` also limits peak memory.
  */
 export function decompressAsync(
   codec: number,

@@ -1,5 +1,5 @@
 import { assert } from '#core/base/assert.ts';
-import { CODEC, canCompressSync, compress, compressAsync } from '../compression/compression.ts';
+import { CODEC, canRunSync, compress, compressAsync } from '../compression/compression.ts';
 import type { RecordContent, RecordDeltas } from './record.ts';
 import {
   computeBodySize,
@@ -124,7 +124,7 @@ export class BatchBuilder {
   }
   /** True if `close` may be used; otherwise use `closeAsync`. */
   get canCloseSync(): boolean {
-    return canCompressSync(this.#codec, this.recordsSize);
+    return canRunSync(this.#codec, this.recordsSize);
   }
 
   /** Returns true if the record is the first or fits within the write limit. */

@@ -7,13 +7,13 @@
  * Even with a valid header, reading can throw `DecodeError` for malformed records or
  * `CompressionError` if decompression fails.
  *
- * Large compressed batches, and zstd in Electron 25, need the `*Async` functions; see `canReadSync`.
+ * Large compressed batches need the `*Async` functions; see `canReadSync`.
  * @see Kafka's `ByteBufferLogInputStream`, `DefaultRecordBatch.iterator`
  */
 
 import { DecodeError } from '../byte-reader.ts';
 import {
-  canDecompressSync,
+  canRunSync,
   DECOMPRESSED_SIZE_MAX,
   decompress,
   decompressAsync,
@@ -76,7 +76,7 @@ const EMPTY_BUFFER = Buffer.alloc(0);
 
 /** Returns true if the batch's codec and size allow it to be read synchronously. */
 export function canReadSync(batch: RecordBatch): boolean {
-  return canDecompressSync(batch.codec, batch.size);
+  return canRunSync(batch.codec, batch.size);
 }
 
 /** Returns the batch's serialised records, decompressed to at most `maxSize` bytes. */

@@ -25,7 +25,7 @@ export function loadNativeAddon<Exports>(specifier: string): NativeAddon<Exports
 
 function tryRequire<Exports>(specifier: string): NativeAddon<Exports> {
   try {
-    // A failed static import would stop start-up, and older Electron cannot resolve `import()` in an asar archive.
+    // A failed static import would stop start-up, and `import()` is asynchronous.
     const addon = createRequire(import.meta.url)(specifier) as Exports;
     return { isAvailable: true, get: () => addon };
   } catch (cause) {

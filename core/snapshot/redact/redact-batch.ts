@@ -2,7 +2,7 @@
 import type { Task } from '#core/base/task.ts';
 import { LEGACY_BYTES_MAX, openBoundedRecords } from '#core/inspect/read/bounded-records.ts';
 import { ByteWriter } from '#core/protocol/byte-writer.ts';
-import { CODEC, canCompressSync, compress, compressAsync } from '#core/protocol/compression/compression.ts';
+import { CODEC, canRunSync, compress, compressAsync } from '#core/protocol/compression/compression.ts';
 import { LENGTH } from '#core/protocol/records/batch-layout.ts';
 import { MARKER_KEY_SIZE, MARKER_VALUE_SIZE, readMarker } from '#core/protocol/records/control-record.ts';
 import { decompressWrapper, LegacyMessage, splitMessageSet } from '#core/protocol/records/legacy-record.ts';
@@ -82,5 +82,5 @@ export async function redactLegacyMessage(
 }
 
 function compressAny(codec: number, bytes: Buffer): Buffer | Promise<Buffer> {
-  return canCompressSync(codec, bytes.length) ? compress(codec, bytes) : compressAsync(codec, bytes);
+  return canRunSync(codec, bytes.length) ? compress(codec, bytes) : compressAsync(codec, bytes);
 }

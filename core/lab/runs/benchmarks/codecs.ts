@@ -11,10 +11,7 @@ import {
   CODECS,
   type CodecName,
   compress,
-  compressAsync,
   decompress,
-  decompressAsync,
-  hasSyncSupport,
 } from '#core/protocol/compression/compression.ts';
 import { LoadValues } from '../../clients/producers/load-values.ts';
 import type { Run } from '../runner.ts';
@@ -84,16 +81,12 @@ async function measureBlock(
   /** Number of times the block is compressed and decompressed. */
   repeats: number,
 ): Promise<BlockMetrics> {
-  const isSync = hasSyncSupport(codec);
-  const compressBlock = (): Buffer | Promise<Buffer> => (isSync ? compress : compressAsync)(codec, block);
-  const compressed = await compressBlock();
-  const decompressBlock = (): Buffer | Promise<Buffer> =>
-    (isSync ? decompress : decompressAsync)(codec, compressed);
+  const compressed = compress(codec, block);
   const compressMicros: number[] = [];
   const decompressMicros: number[] = [];
   for (let i = 0; i < repeats; i++) {
-    compressMicros.push(await measureMicros(clock, compressBlock));
-    decompressMicros.push(await measureMicros(clock, decompressBlock));
+    compressMicros.push(measureMicros(clock, () => compress(codec, block)));
+    decompressMicros.push(measureMicros(clock, () => decompress(codec, compressed)));
     await task.yieldIfDue();
   }
   return {
@@ -103,12 +96,8 @@ async function measureBlock(
   };
 }
 
-/**
- * Times an operation. A synchronous result is not awaited, to keep scheduling delay out of the measurement.
- */
-async function measureMicros(clock: Clock, operation: () => Buffer | Promise<Buffer>): Promise<number> {
+function measureMicros(clock: Clock, operation: () => void): number {
   const startedMs = clock.monotonicMs();
-  const result = operation();
-  if (result instanceof Promise) await result;
+  operation();
   return (clock.monotonicMs() - startedMs) * 1000;
 }

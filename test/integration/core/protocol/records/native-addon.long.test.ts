@@ -34,9 +34,8 @@ describe('when no native addon loads', () => {
   });
 
   it('asynchronous zstd compression falls back to node:zlib', () => {
-    // The stubs stand in for zstd support, which Node 20 lacks.
     const script = `import zlib from 'node:zlib';
-      zlib.zstdCompress = zlib.zstdDecompress = zlib.zstdDecompressSync = (bytes, options, done) => done(null, 'zlib');
+      zlib.zstdCompress = (bytes, options, done) => done(null, 'zlib');
       const { compressZstdAsync } = await import('#core/protocol/compression/zstd.ts');
       const result = await compressZstdAsync(input[0])`;
     expect(runWithoutAddons(script, BYTES)).toBe('zlib');

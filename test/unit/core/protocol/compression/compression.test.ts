@@ -3,14 +3,12 @@ import { describe, expect, test } from 'vitest';
 import {
   CODEC,
   CODECS,
-  canCompressSync,
-  canDecompressSync,
+  canRunSync,
   codecName,
   compress,
   compressAsync,
   decompress,
   decompressAsync,
-  hasSyncSupport,
 } from '#core/protocol/compression/compression.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -49,10 +47,10 @@ describe('compression codecs', () => {
   });
 
   test('run synchronously only below 64 KiB', () => {
-    expect(canDecompressSync(CODEC.lz4, 65535)).toBe(true);
-    expect(canDecompressSync(CODEC.lz4, 65536)).toBe(false);
-    expect(canCompressSync(CODEC.none, 10_000_000)).toBe(true);
-    expect(canCompressSync(CODEC.zstd, 10)).toBe(hasSyncSupport(CODEC.zstd));
+    expect(canRunSync(CODEC.lz4, 65535)).toBe(true);
+    expect(canRunSync(CODEC.lz4, 65536)).toBe(false);
+    expect(canRunSync(CODEC.none, 10_000_000)).toBe(true);
+    expect(canRunSync(CODEC.zstd, 10)).toBe(true);
   });
 
   test('reject unknown codec IDs', async () => {
@@ -70,9 +68,7 @@ describe('compression codecs', () => {
       for (const input of [words.subarray(0, size), noise.subarray(0, size)]) {
         const compressed = await compressAsync(codec, input);
         expect((await decompressAsync(codec, compressed, size)).equals(input)).toBe(true);
-        if (hasSyncSupport(codec)) {
-          expect(decompress(codec, compress(codec, input), size).equals(input)).toBe(true);
-        }
+        expect(decompress(codec, compress(codec, input), size).equals(input)).toBe(true);
       }
     }
   });
@@ -84,9 +80,7 @@ describe('compression codecs', () => {
       await expect(decompressAsync(CODEC[name], bomb, 1_000_000).catch(classifyError)).resolves.toBe(
         'too-large',
       );
-      if (hasSyncSupport(CODEC[name])) {
-        expect(() => decompress(CODEC[name], bomb, 1_000_000)).toThrow('more than 1000000 bytes');
-      }
+      expect(() => decompress(CODEC[name], bomb, 1_000_000)).toThrow('more than 1000000 bytes');
     },
   );
 
@@ -157,7 +151,6 @@ describe('zstd', () => {
     const size = 2 * words.length;
     expect((await decompressAsync(CODEC.zstd, both, size)).length).toBe(size);
     await expect(decompressAsync(CODEC.zstd, both, size - 1)).rejects.toThrow(CompressionError);
-    if (!hasSyncSupport(CODEC.zstd)) return;
     expect(decompress(CODEC.zstd, both, size).length).toBe(size);
     expect(() => decompress(CODEC.zstd, both, size - 1)).toThrow(CompressionError);
   });
