@@ -26,9 +26,7 @@ export class PageStart {
     const script = new Promise<void>((resolve) =>
       webRequest.onCompleted(({ resourceType }) => resourceType === 'script' && resolve()),
     );
-    // Electron 25 has no details in the event, only the arguments that are now deprecated.
-    contents.on('console-message', (event, ...[, text]) => {
-      const message = event.message ?? text;
+    contents.on('console-message', ({ message }) => {
       if (message.startsWith('Uncaught')) this.#consoleError ??= message;
     });
     this.#loaded = new Promise((resolve) => contents.once('dom-ready', () => resolve()));

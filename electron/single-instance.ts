@@ -48,14 +48,12 @@ function canSaveBeInProgress(): boolean {
  * @returns False if a running instance has received `paths` instead, or if the lock cannot be created. Chromium reports both alike.
  */
 export async function acquireInstanceLock(paths: readonly string[]): Promise<boolean> {
-  // The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).
-  const data = { paths: paths.map(encodeURIComponent).join(',') };
   for (let attempt = 1; ; attempt++) {
     // Launches take turns, because Chromium mishandles concurrent requests on Linux. It drops the paths of a launch that loses the race
     // for a free lock. If the holder exits during a request, Chromium also kills the launch that has taken the lock by then.
     const launchLock = await waitForLock(join(app.getPath('userData'), 'fencepost-launching'));
     try {
-      if (app.requestSingleInstanceLock(data)) {
+      if (app.requestSingleInstanceLock({ paths })) {
         setQuitMarker(false);
         return true;
       }
@@ -103,5 +101,5 @@ export function announceQuit(): void {
 /** Extracts the paths from a second instance's `additionalData`. */
 function extractPaths(additionalData: unknown): readonly string[] {
   const { paths } = (additionalData ?? {}) as { readonly paths?: unknown };
-  return typeof paths === 'string' && paths !== '' ? paths.split(',').map(decodeURIComponent) : [];
+  return Array.isArray(paths) ? paths.filter((path) => typeof path === 'string') : [];
 }

@@ -1,7 +1,7 @@
 /** Gives the learner a copy of a project from docs/examples, which the build puts in dist/examples. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import { describeDiskError } from '#core/base/disk-error.ts';
 import { translateComments } from '#core/course/example-comments.ts';
@@ -40,15 +40,11 @@ export async function saveExample(
   try {
     await mkdir(parent, { recursive: true });
     await mkdir(path);
-    // The files are listed while they are copied, because readdir ignores `recursive` in older versions of Electron.
-    const copies = new Set<string>();
-    await cp(join(examples, isBroken ? BROKEN_EXAMPLE.excerpt.project : name), path, {
-      recursive: true,
-      filter: (_source, copy) => Boolean(copies.add(copy)),
-    });
+    await cp(join(examples, isBroken ? BROKEN_EXAMPLE.excerpt.project : name), path, { recursive: true });
     await cp(join(examples, 'README.md'), join(path, 'README.md'));
-    for (const copy of copies) {
-      if (!/\.(java|properties)$/.test(copy)) continue;
+    for (const file of await readdir(path, { recursive: true })) {
+      if (!/\.(java|properties)$/.test(file)) continue;
+      const copy = join(path, file);
       const lines = (await readFile(copy, 'utf8')).split('\n');
       const kept = lines.filter((line) => !isBroken || line.trim() !== BROKEN_EXAMPLE.removedLine);
       await writeFile(copy, translateComments(kept.join('\n'), language));

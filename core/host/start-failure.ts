@@ -81,7 +81,7 @@ function findSocketOwner(socket: string): PortOwner | undefined {
       const hasSocket = readdirSync(`/proc/${pid}/fd`).some(
         (fd) => readlinkSync(`/proc/${pid}/fd/${fd}`) === socket,
       );
-      // /proc/PID/comm is the main thread's name, which is "MainThread" in Node 24.
+      // /proc/PID/comm is the main thread's name, which Node sets to one of its own.
       if (hasSocket) return { pid: Number(pid), name: path.basename(readlinkSync(`/proc/${pid}/exe`)) };
     } catch {
       // The process belongs to another user or has just exited.

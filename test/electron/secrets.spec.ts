@@ -3,26 +3,19 @@ import { expect } from '@playwright/test';
 import { type DesktopWindow, test } from './desktop-window.ts';
 
 /** Replaces the keyring, which the test machine may lack. Chromium tags a ciphertext `v10` if it used its fallback key. */
-function stubKeyring({ app }: DesktopWindow, api: 'async' | 'sync', keyTag: 'v10' | 'v11'): Promise<void> {
-  return app.evaluate(
-    ({ safeStorage }, { isAsync, tag }) => {
-      const encrypt = (text: string) => Buffer.concat([Buffer.from(tag), Buffer.from(text).reverse()]);
-      const decrypt = (bytes: Buffer) => {
-        if (bytes.includes(0)) throw new Error('Wrong key');
-        return bytes.subarray(tag.length).reverse().toString();
-      };
-      Object.assign(safeStorage, {
-        isEncryptionAvailable: () => !isAsync,
-        encryptString: encrypt,
-        decryptString: decrypt,
-        isAsyncEncryptionAvailable: async () => isAsync,
-        encryptStringAsync: async (text: string) => encrypt(text),
-        decryptStringAsync: async (bytes: Buffer) => ({ result: decrypt(bytes), shouldReEncrypt: false }),
-      });
-      if (!isAsync) Reflect.deleteProperty(safeStorage, 'encryptStringAsync');
-    },
-    { isAsync: api === 'async', tag: keyTag },
-  );
+function stubKeyring({ app }: DesktopWindow, keyTag: 'v10' | 'v11'): Promise<void> {
+  return app.evaluate(({ safeStorage }, tag) => {
+    const encrypt = (text: string) => Buffer.concat([Buffer.from(tag), Buffer.from(text).reverse()]);
+    const decrypt = (bytes: Buffer) => {
+      if (bytes.includes(0)) throw new Error('Wrong key');
+      return bytes.subarray(tag.length).reverse().toString();
+    };
+    Object.assign(safeStorage, {
+      isAsyncEncryptionAvailable: async () => true,
+      encryptStringAsync: async (text: string) => encrypt(text),
+      decryptStringAsync: async (bytes: Buffer) => ({ result: decrypt(bytes), shouldReEncrypt: false }),
+    });
+  }, keyTag);
 }
 
 test("encrypts secrets with a keyring, but never with Chromium's fallback key", { tag: '@long' }, async ({
@@ -33,17 +26,15 @@ test("encrypts secrets with a keyring, but never with Chromium's fallback key", 
   const encrypt = () => page.evaluate(() => window.fencepost?.encrypt('hunter2'));
   const decrypt = (text: string) => page.evaluate((base64) => window.fencepost?.decrypt(base64), text);
 
-  for (const api of ['async', 'sync'] as const) {
-    await stubKeyring(instance, api, 'v10');
-    // Only Linux has a fallback key.
-    expect(await encrypt()).toEqual(process.platform === 'linux' ? null : expect.any(String));
+  await stubKeyring(instance, 'v10');
+  // Only Linux has a fallback key.
+  expect(await encrypt()).toEqual(process.platform === 'linux' ? null : expect.any(String));
 
-    await stubKeyring(instance, api, 'v11');
-    const encrypted = (await encrypt()) ?? '';
-    expect(atob(encrypted)).not.toContain('hunter2');
-    expect(await decrypt(encrypted)).toBe('hunter2');
-    expect(await decrypt('AAAA')).toBeNull();
-  }
+  await stubKeyring(instance, 'v11');
+  const encrypted = (await encrypt()) ?? '';
+  expect(atob(encrypted)).not.toContain('hunter2');
+  expect(await decrypt(encrypted)).toBe('hunter2');
+  expect(await decrypt('AAAA')).toBeNull();
 });
 
 test('writes the password of a saved connection to no file in plain text', { tag: '@long' }, async ({
@@ -51,7 +42,7 @@ test('writes the password of a saved connection to no file in plain text', { tag
 }) => {
   const instance = await desktop.start();
   const { page, sources } = instance;
-  await stubKeyring(instance, 'async', 'v11');
+  await stubKeyring(instance, 'v11');
   const bootstrap = (await page.getByRole('banner').getByText(/:\d+$/).textContent()) ?? '';
   await sources.choose('Connect to a remote cluster');
   const dialog = page.getByRole('dialog');

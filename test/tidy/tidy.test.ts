@@ -16,7 +16,6 @@ import {
   noUnsafeElectronApis,
   noVariablesInTextDecoration,
   skipsUseProbes,
-  subgridHasFallback,
   suppressionsHaveReasons,
   testPathsArePortable,
   viewsUseHistory,
@@ -99,11 +98,6 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'underlines work in WebKit',
     rule: noVariablesInTextDecoration,
     broken: createFile('renderer/A.svelte', 'text-decoration: underline dotted var(--text-3);'),
-  },
-  {
-    name: 'subgrid has a fallback',
-    rule: subgridHasFallback,
-    broken: createFile('renderer/A.svelte', 'grid-template-columns: subgrid;'),
   },
   {
     name: 'documents have one title',

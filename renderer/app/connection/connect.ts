@@ -89,8 +89,6 @@ function openPort(port: MessagePort): LabTransport {
   });
   port.addEventListener('message', (event: MessageEvent<Message>) => receive(event.data));
   port.addEventListener('close', notifyClosed);
-  // Electron 25 crashes the renderer if a port still has a close listener while the page is destroyed, as on a reload.
-  window.addEventListener('pagehide', () => port.removeEventListener('close', notifyClosed));
   port.start();
   return transport;
 }

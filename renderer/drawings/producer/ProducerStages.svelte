@@ -221,7 +221,6 @@
   .count {
     font-weight: normal;
   }
-  /* Not a subgrid, which needs Chromium 117. */
   .column {
     display: contents;
   }

@@ -117,9 +117,7 @@
     --cell-height: 2.75rem;
     display: grid;
     grid-column: 3 / -1;
-    grid-template: 1fr [replaced] auto [epoch] auto [cell] var(--cell-height) [flag] auto 1fr / var(
-        --shared-columns
-      );
+    grid-template: 1fr [replaced] auto [epoch] auto [cell] var(--cell-height) [flag] auto 1fr / subgrid;
     padding-block: 1px;
   }
   .epoch {
@@ -162,7 +160,7 @@
   button {
     display: grid;
     grid-row: cell;
-    grid-template-columns: var(--label-width);
+    grid-template-columns: max-content;
     align-content: center;
     scroll-margin-left: var(--head-width);
     margin-inline: 3px;

@@ -22,8 +22,7 @@
 
   /** The combined width of the row headers and the loss notice. */
   const SIDES_WIDTH_PX = 580;
-  /** Without subgrid, the columns cannot shrink to their labels. */
-  const COLUMN_WIDTH_PX = CSS.supports('grid-template-columns', 'subgrid') ? 88 : 120;
+  const COLUMN_WIDTH_PX = 88;
 
   const { view, controls, onSelect }: Props = $props();
   const draws = useLayers();
@@ -32,7 +31,7 @@
   const { loss, rejection } = $derived(view);
   const isWide = $derived(width >= SIDES_WIDTH_PX + view.columns.length * COLUMN_WIDTH_PX);
   const columns = $derived(
-    view.columns.map(({ isGap }) => (isGap ? '3.25rem' : 'var(--column-width)')).join(' '),
+    view.columns.map(({ isGap }) => (isGap ? '3.25rem' : 'minmax(min-content, 7.5rem)')).join(' '),
   );
   /** The broker whose row has the loss notice. Without room, the notice is below the rows. */
   const noticeNodeId = $derived(isWide ? loss?.nodeId : undefined);
@@ -163,9 +162,6 @@
   /* The reversed direction keeps the end of the log in view when the columns do not fit. */
   .scroller {
     --head-width: 15.5rem;
-    --column-width: minmax(min-content, 7.5rem);
-    --label-width: max-content;
-    --shared-columns: subgrid;
     display: flex;
     flex: 1;
     flex-direction: row-reverse;
@@ -229,7 +225,7 @@
     display: grid;
     grid-auto-flow: dense;
     grid-column: 3 / -1;
-    grid-template-columns: var(--shared-columns);
+    grid-template-columns: subgrid;
     align-content: center;
     gap: 2px 0;
     padding-block: 3px;
@@ -269,17 +265,6 @@
     grid-column: 1 / -1;
     justify-self: start;
     color: var(--status-rejected);
-  }
-  /* Before Chromium 117, only fixed widths keep the columns of all rows aligned. */
-  @supports not (grid-template-columns: subgrid) {
-    .scroller {
-      --column-width: 7.5rem;
-      --label-width: minmax(0, 1fr);
-    }
-    .row {
-      --shared-columns: var(--columns);
-      grid-template-columns: var(--head-width) var(--pad-panel) auto;
-    }
   }
   .notice {
     padding: 3px var(--pad-panel);

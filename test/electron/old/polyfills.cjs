@@ -73,8 +73,82 @@ function fillLanguage() {
   });
 }
 
+/** Runs in a worker thread, which lets the main thread wait for the asynchronous zstd addon. */
+function serveZstd() {
+  const { port, done, file } = require('node:worker_threads').workerData;
+  const addon = require(file);
+  port.on('message', async ({ name, bytes, level }) => {
+    port.postMessage(await addon[name](Buffer.from(bytes), level).catch((error) => new Error(error.message)));
+    Atomics.store(done, 0, 1);
+    Atomics.notify(done, 0);
+  });
+}
+
+function fillNode() {
+  const { MessageChannel, Worker, receiveMessageOnPort } = require('node:worker_threads');
+  const { promises } = require('node:fs');
+  const path = require('node:path');
+  const zlib = require('node:zlib');
+
+  const { readdir } = promises;
+  promises.readdir = async (folder, options) => {
+    if (!options?.recursive) return readdir(folder, options);
+    const names = [];
+    for (const entry of await readdir(folder, { withFileTypes: true })) {
+      const below = entry.isDirectory() ? await promises.readdir(path.join(folder, entry.name), options) : [];
+      names.push(entry.name, ...below.map((name) => path.join(entry.name, name)));
+    }
+    return names;
+  };
+
+  const loadAddon = () => require('@mongodb-js/zstd/bindings.js');
+  let worker;
+  function startWorker() {
+    const { port1, port2: port } = new MessageChannel();
+    const done = new Int32Array(new SharedArrayBuffer(4));
+    loadAddon();
+    // A worker cannot read an asar archive.
+    const file = Object.keys(require.cache)
+      .find((each) => /zstd.*\.node$/.test(each))
+      .replace('.asar', '.asar.unpacked');
+    const options = { eval: true, workerData: { port, done, file }, transferList: [port] };
+    new Worker(`(${serveZstd})()`, options).unref();
+    return { port: port1, done };
+  }
+  function callSync(name, bytes, level) {
+    worker ??= startWorker();
+    Atomics.store(worker.done, 0, 0);
+    worker.port.postMessage({ name, bytes: new Uint8Array(bytes), level });
+    Atomics.wait(worker.done, 0, 0);
+    const { message } = receiveMessageOnPort(worker.port);
+    if (message instanceof Error) throw message;
+    return Buffer.from(message);
+  }
+  // The addon ignores `maxOutputLength`. Fencepost checks the size again afterwards.
+  fill(zlib, {
+    zstdCompressSync: (bytes, { params }) => callSync('compress', bytes, Object.values(params)[0]),
+    zstdDecompressSync: (bytes) => callSync('decompress', bytes),
+    zstdDecompress: (bytes, _options, done) =>
+      loadAddon()
+        .decompress(bytes)
+        .then((output) => done(null, output), done),
+  });
+}
+
 function fillMainProcess() {
-  const { app } = require('electron');
+  const { app, safeStorage } = require('electron');
+  app.commandLine.appendSwitch?.('enable-blink-features', 'LayoutNGSubgrid');
+  fill(safeStorage, {
+    isAsyncEncryptionAvailable: async () => safeStorage.isEncryptionAvailable(),
+    encryptStringAsync: async (text) => safeStorage.encryptString(text),
+    decryptStringAsync: async (bytes) => ({ result: safeStorage.decryptString(bytes) }),
+  });
+  // A second instance's data is lost if it has spaces or non-Latin text (electron/electron#49801).
+  const requestLock = app.requestSingleInstanceLock.bind(app);
+  app.requestSingleInstanceLock = (data) => requestLock({ json: encodeURIComponent(JSON.stringify(data)) });
+  app.on('second-instance', (_event, _argv, _directory, data) =>
+    Object.assign(data, JSON.parse(decodeURIComponent(data.json))),
+  );
   // Playwright reaches Electron's API through this function.
   fill(process, { getBuiltinModule: require });
   // Since Electron 28, an unpackaged application is imported by an ES module (electron/electron#40501).
@@ -91,6 +165,18 @@ function fillPreload() {
   require('electron').webUtils ??= { getPathForFile: (file) => file.path };
 }
 
+function fillPage() {
+  // The renderer crashes if a port still has a close listener while the page is destroyed, as on a reload.
+  const { addEventListener: listen } = EventTarget.prototype;
+  MessagePort.prototype.addEventListener = function (type, listener, options) {
+    if (type === 'close') window.addEventListener('pagehide', () => this.removeEventListener(type, listener));
+    listen.call(this, type, listener, options);
+  };
+}
+
 fillLanguage();
-if (globalThis.process?.type === 'browser') fillMainProcess();
-else if (typeof window === 'object' && typeof require === 'function') fillPreload();
+if (typeof window === 'undefined') {
+  fillNode();
+  if (process.type === 'browser') fillMainProcess();
+} else if (typeof require === 'function') fillPreload();
+else fillPage();

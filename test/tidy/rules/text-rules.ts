@@ -95,12 +95,6 @@ export const noVariablesInTextDecoration: TextRule = (file) =>
     ? reportMatches(file, /text-decoration:.*var\(/, 'use text-decoration-color')
     : [];
 
-/** The build targets Chromium 111, and subgrid needs Chromium 117. Without it, the cells of a row are drawn over each other. */
-export const subgridHasFallback: TextRule = (file) =>
-  file.path.startsWith('renderer/') && !file.text.includes('@supports not (grid-template-columns: subgrid)')
-    ? reportMatches(file, /:\s*subgrid\b/, 'subgrid without a fallback')
-    : [];
-
 /** Requires exactly one top-level heading per document, for tables of contents. */
 export const documentsHaveOneTitle: TextRule = (file) => {
   if (!file.path.endsWith('.md')) return [];

@@ -138,22 +138,18 @@
   .rows {
     display: grid;
     grid-template-columns: auto minmax(0, 4fr) minmax(0, 3fr) minmax(max-content, 4fr);
-    align-items: center;
     max-height: calc(var(--rows) * 32px);
     overflow-y: auto;
   }
-  .rows > p,
-  label::after {
+  .rows > * {
     grid-column: 1 / -1;
   }
-  /* The cells of all rows are items of one grid, because a subgrid needs Chromium 117. */
   label {
-    display: contents;
-    cursor: pointer;
-  }
-  label::after {
-    content: "";
+    display: grid;
+    grid-template-columns: subgrid;
+    align-items: center;
     border-bottom: 1px solid var(--line);
+    cursor: pointer;
   }
   label > input {
     margin-inline: 4px;
