@@ -15,8 +15,8 @@ export default defineConfig({
   build: {
     outDir: path.join(ROOT, 'dist', 'renderer'),
     emptyOutDir: true,
-    // Browser mode runs in the user's own browser. These are the first versions with all of ES2025's library.
-    target: ['chrome136', 'firefox138', 'safari18.4'],
+    // Browser mode runs in the user's own browser. These are the first versions with the `lib` of tsconfig.json.
+    target: ['chrome145', 'firefox144', 'safari26.2'],
     sourcemap: false,
     // The page loads from disk, so one large chunk costs no download time.
     chunkSizeWarningLimit: 3000,

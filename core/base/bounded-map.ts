@@ -1,4 +1,7 @@
-/** A map that evicts its first-inserted entry when it exceeds a size. Replacing a value does not change its position. */
+/**
+ * A map that evicts its first-inserted entry when it exceeds a size. Replacing a value does not change its position. Add entries only
+ * with `set`, because `getOrInsert` does not call it.
+ */
 export class BoundedMap<K, V> extends Map<K, V> {
   readonly #sizeMax: number;
 

@@ -48,8 +48,6 @@ export function recycle({ buffer }: Uint8Array): void {
     freeBySize.clear();
     freeBytes = 0;
   }
-  const sameSize = freeBySize.get(capacity) ?? [];
-  sameSize.push(buffer);
-  freeBySize.set(capacity, sameSize);
+  freeBySize.getOrInsert(capacity, []).push(buffer);
   freeBytes += capacity;
 }

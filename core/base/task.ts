@@ -51,23 +51,7 @@ export function onAbort(signal: AbortSignal | undefined, listener: () => void): 
   return () => signal?.removeEventListener('abort', listener);
 }
 
-/** Runs `use` with a signal that is aborted when either signal is. Replaces `AbortSignal.any`, which Electron 25 lacks. */
-export async function withEitherSignal<T>(
-  first: AbortSignal | undefined,
-  second: AbortSignal | undefined,
-  use: (signal: AbortSignal | undefined) => Promise<T>,
-): Promise<T> {
-  if (first === undefined || second === undefined) return use(first ?? second);
-  const either = new AbortController();
-  const removers = [first, second].map((signal) => onAbort(signal, () => either.abort()));
-  try {
-    return await use(either.signal);
-  } finally {
-    for (const removeListener of removers) removeListener();
-  }
-}
-
-/** Runs `use` with a signal that is aborted after `timeoutMs`. Unlike `AbortSignal.timeout`, it leaves no timer behind. */
+/** Runs `use` with a signal that is aborted after `timeoutMs`. Unlike `AbortSignal.timeout`, it follows `clock`, and leaves no timer behind. */
 export async function withTimeoutSignal<T>(
   clock: Clock,
   timeoutMs: number,

@@ -156,11 +156,10 @@ function openLogs(
     config: settings.values,
     clusterId: state.members?.clusterId,
     findTopicId: (topic) => topics.get(topic)?.id,
-    topicConfig: (topic) => {
-      const config = configs.get(topic) ?? resolveTopicConfig(topics.get(topic)?.configs ?? {}, settings);
-      configs.set(topic, config);
-      return config;
-    },
+    topicConfig: (topic) =>
+      configs.getOrInsertComputed(topic, () =>
+        resolveTopicConfig(topics.get(topic)?.configs ?? {}, settings),
+      ),
   });
 }
 

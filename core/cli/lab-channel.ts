@@ -1,4 +1,3 @@
-import { onAbort } from '#core/base/task.ts';
 import type { SearchUpdate } from '#core/host/search-process.ts';
 import { runInterruptibly } from './command.ts';
 
@@ -16,8 +15,5 @@ export function runStoppably<T>(action: (signal: AbortSignal) => Promise<T>): Pr
   process.once('message', () => stop.abort());
   process.once('disconnect', () => stop.abort());
   if (process.connected === false) stop.abort();
-  return runInterruptibly((signal) => {
-    onAbort(signal, () => stop.abort());
-    return action(stop.signal);
-  });
+  return runInterruptibly((signal) => action(AbortSignal.any([signal, stop.signal])));
 }

@@ -25,7 +25,6 @@ const lastNumbers = new WeakMap<Clock, { producer: number; consumer: number; adm
  * independent.
  */
 export function nextClientNumber({ clock }: ClientPlatform, type: 'producer' | 'consumer' | 'admin'): number {
-  const numbers = lastNumbers.get(clock) ?? { producer: 0, consumer: 0, admin: 0 };
-  lastNumbers.set(clock, numbers);
+  const numbers = lastNumbers.getOrInsertComputed(clock, () => ({ producer: 0, consumer: 0, admin: 0 }));
   return ++numbers[type];
 }

@@ -63,15 +63,14 @@ export class RecordingLimiter implements RecordingLimit {
   count(request: BulkRequest): boolean {
     if (!this.#isOverLimit(request)) return false;
     const { api, clientId, bytes } = request;
-    const skipped = this.#skipped.get(clientId) ?? {
+    const skipped = this.#skipped.getOrInsertComputed(clientId, () => ({
       clientId,
       fromMs: this.#clock.nowMs(),
       produceRequests: 0,
       fetchRequests: 0,
       bytes: 0,
       topics: new Set(),
-    };
-    this.#skipped.set(clientId, skipped);
+    }));
     skipped[api === 'Produce' ? 'produceRequests' : 'fetchRequests']++;
     skipped.bytes += bytes;
     for (const topic of request.listTopics())

@@ -147,8 +147,7 @@ async function checkDirectories(
       assumption ??= pathMessage('path.clusterAssumed', { directory: other });
     const nodeId = tryReadNodeId(disk, directory);
     if (nodeId === null) continue;
-    const first = firstByNode.get(nodeId) ?? directory;
-    firstByNode.set(nodeId, first);
+    const first = firstByNode.getOrInsert(nodeId, directory);
     if (first === directory) continue;
     const note = pathMessage('path.duplicateNodeId', { first: toRelativePath(path, first), other, nodeId });
     for (const each of [first, directory]) notes.get(each)?.push(note);
@@ -199,10 +198,11 @@ async function readCachedEnd(disk: Disk, files: PartitionFiles, task: YieldingTa
   const active = files.segments.at(-1);
   // A copy that cannot be read loses to every other.
   if (active === undefined || active.openError !== undefined) return { leaderEpoch: -1, logEndOffset: -1 };
-  const cache = endCaches.get(disk) ?? new Map();
-  endCaches.set(disk, cache);
+  const cache = endCaches.getOrInsert(disk, new Map());
   const version = `${active.baseOffset} ${active.size}`;
-  if (cache.get(files.directory)?.version !== version)
-    cache.set(files.directory, { version, end: await readReplicaEnd(disk, files, task) });
-  return cache.get(files.directory).end;
+  const cached = cache.get(files.directory);
+  if (cached?.version === version) return cached.end;
+  const end = await readReplicaEnd(disk, files, task);
+  cache.set(files.directory, { version, end });
+  return end;
 }

@@ -20,9 +20,7 @@ export function serveWindow(getLab: () => Lab, transport: LabTransport): Cancel 
     transport,
     getHandlers() {
       const { selected } = getLab().remote;
-      const handlers = handlersByLab.get(selected) ?? createLabHandlers(selected);
-      handlersByLab.set(selected, handlers);
-      return handlers;
+      return handlersByLab.getOrInsertComputed(selected, () => createLabHandlers(selected));
     },
     openFeed(send) {
       const lab = getLab();

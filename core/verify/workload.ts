@@ -145,8 +145,7 @@ function createTopicInput(
         : data && Buffer.from(data.base64, 'base64');
     const key = fill(template.key);
     const route = key?.toString('latin1') ?? id;
-    const partition = partitions.get(route) ?? partitions.size % partitionCount;
-    partitions.set(route, partition);
+    const partition = partitions.getOrInsertComputed(route, () => partitions.size % partitionCount);
     const headers = Object.entries(template.headers).map(([name, data]) => ({
       key: name,
       value: fill(data),

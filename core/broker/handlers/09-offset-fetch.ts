@@ -118,8 +118,7 @@ function fetchGroupOffsets(
   }
   for (const offset of offsets) {
     const topicId = metadata.topic(offset.topic)?.id ?? ZERO_UUID;
-    const response = responses.get(offset.topic) ?? { name: offset.topic, topicId, partitions: [] };
-    responses.set(offset.topic, response);
+    const response = responses.getOrInsert(offset.topic, { name: offset.topic, topicId, partitions: [] });
     response.partitions.push(toPartitionResponse(offset));
   }
   const unknownTopics = (topics ?? [])

@@ -132,9 +132,9 @@ export class HostedPartitions {
   }
 
   #getConfig(topic: Topic): TopicConfig {
-    const config = this.#configs.get(topic) ?? resolveTopicConfig(topic.overrides, this.#options.settings);
-    this.#configs.set(topic, config);
-    return config;
+    return this.#configs.getOrInsertComputed(topic, () =>
+      resolveTopicConfig(topic.overrides, this.#options.settings),
+    );
   }
 
   /**
@@ -215,8 +215,7 @@ export class HostedPartitions {
 
   #startFetching(partition: Partition, leader: number): void {
     if (leader === NO_LEADER) return;
-    const fetcher = this.#fetchers.get(leader) ?? this.#options.createFetcher(leader);
-    this.#fetchers.set(leader, fetcher);
+    const fetcher = this.#fetchers.getOrInsertComputed(leader, () => this.#options.createFetcher(leader));
     fetcher.add(partition);
   }
 

@@ -48,7 +48,7 @@ export class Purgatory {
       };
       const waiter: Waiter = { keys: options.keys, bytesLeft: options.bytes, complete };
       const stopTimer = this.#clock.schedule(options.timeoutMs, () => complete('timedOut'));
-      for (const key of options.keys) this.#getOrCreateWaiters(key).add(waiter);
+      for (const key of options.keys) this.#waiters.getOrInsertComputed(key, () => new Set()).add(waiter);
       options.onCancel(() => complete('cancelled'));
     });
   }
@@ -72,15 +72,6 @@ export class Purgatory {
   expire(key: string): void {
     if (!this.#waiters.has(key)) this.#expiredKeys.add(key);
     for (const waiter of [...(this.#waiters.get(key) ?? [])]) waiter.complete('timedOut');
-  }
-
-  #getOrCreateWaiters(key: string): Set<Waiter> {
-    let waiters = this.#waiters.get(key);
-    if (waiters === undefined) {
-      waiters = new Set();
-      this.#waiters.set(key, waiters);
-    }
-    return waiters;
   }
 
   #removeWaiter(waiter: Waiter): void {

@@ -38,11 +38,7 @@ export class GroupTable {
 
   /** Returns the group, creating an empty classic group if it does not exist. */
   getOrCreate(groupId: string, nowMs: number): Group {
-    const found = this.#groups.get(groupId);
-    if (found !== undefined) return found;
-    const group = new ClassicGroup(groupId, nowMs);
-    this.#groups.set(groupId, group);
-    return group;
+    return this.#groups.getOrInsertComputed(groupId, () => new ClassicGroup(groupId, nowMs));
   }
 
   put(group: Group): void {

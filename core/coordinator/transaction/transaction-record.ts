@@ -99,13 +99,10 @@ interface StoredTopic {
 
 /** Groups partitions by topic, preserving order. */
 export function groupPartitionIdsByTopic(partitions: readonly TopicPartition[]): readonly StoredTopic[] {
-  const byTopic = new Map<string, number[]>();
-  for (const { topic, partition } of partitions) {
-    const ids = byTopic.get(topic);
-    if (ids === undefined) byTopic.set(topic, [partition]);
-    else ids.push(partition);
-  }
-  return [...byTopic].map(([topic, partitionIds]) => ({ topic, partitionIds }));
+  return [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, group]) => ({
+    topic,
+    partitionIds: group.map(({ partition }) => partition),
+  }));
 }
 
 function flattenPartitions(topics: readonly StoredTopic[]): readonly TopicPartition[] {

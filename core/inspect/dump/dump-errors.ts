@@ -62,12 +62,7 @@ class ErrorsByFile {
   readonly #files = new Map<string, LongPairs>();
 
   getOrCreate(path: string): LongPairs {
-    let pairs = this.#files.get(path);
-    if (pairs === undefined) {
-      pairs = new LongPairs();
-      this.#files.set(path, pairs);
-    }
-    return pairs;
+    return this.#files.getOrInsertComputed(path, () => new LongPairs());
   }
 
   *entries(): Generator<readonly [string, LongPairs]> {

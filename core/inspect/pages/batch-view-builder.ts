@@ -68,9 +68,7 @@ export class BatchViewBuilder {
   #addToOpenTransaction(batch: TrackedBatch, isShown: boolean): void {
     batch.verdict = 'open';
     if (!isShown) return;
-    const shown = this.#pendingBatches.get(batch.producerId) ?? [];
-    shown.push(batch);
-    this.#pendingBatches.set(batch.producerId, shown);
+    this.#pendingBatches.getOrInsert(batch.producerId, []).push(batch);
   }
 
   #endTransaction(producerId: number, transaction: ScannedTransaction | undefined): void {

@@ -266,7 +266,7 @@ function groupFiles(disk: Disk, directory: string, { entries }: PartitionDirecto
     signature += `${name} ${stat.size} ${stat.modifiedMs}\n`;
     const base = matchSegmentFileName(name)?.baseOffset;
     if (base === undefined) shared.push(view);
-    else byBase.set(base, [...(byBase.get(base) ?? []), view]);
+    else byBase.getOrInsert(base, []).push(view);
   }
   return { byBase, shared, corruptions, signature };
 }

@@ -145,8 +145,7 @@ export class OffsetCounter {
       this.addGap(start, to, 'compacted', batch);
       return;
     }
-    const pending = this.#pending.get(head.producerId) ?? { gaps: [], offsets: 0 };
-    this.#pending.set(head.producerId, pending);
+    const pending = this.#pending.getOrInsertComputed(head.producerId, () => ({ gaps: [], offsets: 0 }));
     pending.offsets += to - start + 1;
     if (pending.gaps.length < PENDING_GAPS_MAX)
       pending.gaps.push({ fromOffset: start, toOffset: to, cause: 'compacted', ...batch });

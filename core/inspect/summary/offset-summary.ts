@@ -157,8 +157,7 @@ class CheckpointCache {
 
   getOffset(files: PartitionFiles, file: string): number | undefined {
     const path = `${dirName(files.directory)}/${file}`;
-    const offsets = this.#cache.get(path) ?? readOffsetCheckpoint(this.#disk, path);
-    this.#cache.set(path, offsets);
+    const offsets = this.#cache.getOrInsertComputed(path, () => readOffsetCheckpoint(this.#disk, path));
     return offsets.get(partitionName({ ...files, topic: files.copy?.storedTopic ?? files.topic }));
   }
 }

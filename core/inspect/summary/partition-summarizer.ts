@@ -426,8 +426,7 @@ class SegmentSummaryBuilder {
 
   add(head: MutableBatchHeader): void {
     const { codec } = head;
-    const sum = this.#totalsByCodec.get(codec) ?? { batches: 0, bytes: 0 };
-    this.#totalsByCodec.set(codec, sum);
+    const sum = this.#totalsByCodec.getOrInsertComputed(codec, () => ({ batches: 0, bytes: 0 }));
     sum.batches++;
     sum.bytes += head.size;
     this.#magics.add(head.magic);

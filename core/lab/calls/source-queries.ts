@@ -3,7 +3,7 @@
  * cannot depend on the lab's events, cluster or processes. A handler that needs those takes them from its `Source`.
  */
 import type { Clock } from '#core/base/clock.ts';
-import { Task, type TaskControl, withEitherSignal } from '#core/base/task.ts';
+import { Task, type TaskControl } from '#core/base/task.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { CallName, InputOf, LabHandlers, OutputOf } from '#core/lab-api/contract.ts';
@@ -57,9 +57,8 @@ export function bindSourceQueries(lab: Lab, queries: SourceQueries): Pick<LabHan
     const read: SourceAccess['read'] = async (use, control = {}) => {
       const source = await getSource();
       const { logs } = source;
-      return withEitherSignal(control.signal, logs.signal, (signal) =>
-        withUserErrors(logs.path, () => use(logs, new Task({ ...control, clock, signal }), source)),
-      );
+      const signal = AbortSignal.any([control.signal, logs.signal].filter((each) => each !== undefined));
+      return withUserErrors(logs.path, () => use(logs, new Task({ ...control, clock, signal }), source));
     };
     return {
       clock,

@@ -257,8 +257,7 @@ class Reads {
       // The lab's own readers have no process, and no group.
       if (fetched && processId === null && entry.request.processId !== null) this.hasUnknown = true;
       if (processId === null) return;
-      const member: Member = this.#members.get(processId) ?? { processId };
-      this.#members.set(processId, member);
+      const member = this.#members.getOrInsert(processId, { processId });
       member.hasClosed ||= entry.completion.closesSession === true;
       if (entry.completion.groupId) this.#onGroupRequest(member, entry);
       else this.#onFetched(member, entry);
@@ -274,8 +273,7 @@ class Reads {
       const { fromOffset, toOffset } = range;
       const lastOffset = findLastDelivered(range, isReadCommitted, this.#copies);
       const fetch = { seq, atMs, toOffset };
-      const reads = this.byPartition.get(partition) ?? [];
-      this.byPartition.set(partition, reads);
+      const reads = this.byPartition.getOrInsert(partition, []);
       const previous = reads.findLast((each) => each.member === member);
       if (previous && continues(previous, fromOffset, reads)) {
         previous.fetches.push(fetch);

@@ -124,8 +124,8 @@ export class Recorder {
     const step = this.#begin(intent);
     const isClientCall = CLIENT_CALL.test(action.call);
     const earlierTopicIds = isClientCall ? undefined : this.#listTopicIds();
-    let finish: (started: readonly string[] | null) => void = () => undefined;
-    this.listener?.onStep(step, new Promise((resolve) => (finish = resolve)));
+    const { promise: finished, resolve: finish } = Promise.withResolvers<readonly string[] | null>();
+    this.listener?.onStep(step, finished);
     if (!isClientCall) this.#running.add(step);
     try {
       const result = await run();

@@ -1,5 +1,5 @@
 import type { Clock } from '#core/base/clock.ts';
-import { onAbort, Task, TaskCancelledError, type TaskControl } from '#core/base/task.ts';
+import { Task, TaskCancelledError, type TaskControl } from '#core/base/task.ts';
 
 /** Tracks long-running jobs, so that shutdown can cancel them and wait for their cleanup. */
 export class JobRegistry {
@@ -18,13 +18,12 @@ export class JobRegistry {
   async run<T>(control: TaskControl | undefined, action: (task: Task) => Promise<T>): Promise<T> {
     if (this.#isClosed) throw new TaskCancelledError();
     const abort = new AbortController();
-    const removeAbortListener = onAbort(control?.signal, () => abort.abort());
-    const running = action(new Task({ ...control, clock: this.#clock, signal: abort.signal }));
+    const signal = control?.signal ? AbortSignal.any([abort.signal, control.signal]) : abort.signal;
+    const running = action(new Task({ ...control, clock: this.#clock, signal }));
     this.#running.set(abort, running);
     try {
       return await running;
     } finally {
-      removeAbortListener();
       this.#running.delete(abort);
     }
   }

@@ -67,9 +67,7 @@ export class UntickedTopics {
   }
 
   #getSet(key: string): Set<string> {
-    const topics = this.#bySource.get(key) ?? new Set<string>();
-    this.#bySource.set(key, topics);
-    return topics;
+    return this.#bySource.getOrInsert(key, new Set());
   }
 
   #store(): void {

@@ -50,11 +50,9 @@ export function createPastState(cluster: RecordedCluster, at: Seq): LabState {
       return state && toClusterPartition(topicPartition.topic, state);
     },
     partitions(topic) {
-      const listed =
-        partitions.get(topic) ??
-        recorded.listPartitions(topic, at).map((state) => toClusterPartition(topic, state));
-      partitions.set(topic, listed);
-      return listed;
+      return partitions.getOrInsertComputed(topic, () =>
+        recorded.listPartitions(topic, at).map((state) => toClusterPartition(topic, state)),
+      );
     },
     transactions: () => recorded.transactionalIds.values(at),
     transaction: (id) => recorded.transactionalIds.get(id, at),

@@ -95,8 +95,7 @@ export class LaneViews {
       at,
     ].join(' ');
     const { topic, partition } = log.topicPartition;
-    const cache = this.#cache.get(topic) ?? new Map<number, CachedBatches>();
-    this.#cache.set(topic, cache);
+    const cache = this.#cache.getOrInsert(topic, new Map());
     const cached = cache.get(partition);
     if (cached?.key === key) return cached.batches;
     const task = new Task({ clock: this.#source.clock });

@@ -12,17 +12,8 @@ import type { DecodedShape, EncodableShape, Shape } from './field.ts';
 const cache = new WeakMap<Shape, Map<number, Codec>>();
 
 function getOrCompileCodec(shape: Shape, version: number, flexible: boolean): Codec {
-  let byVersion = cache.get(shape);
-  if (byVersion === undefined) {
-    byVersion = new Map();
-    cache.set(shape, byVersion);
-  }
-  let codec = byVersion.get(version);
-  if (codec === undefined) {
-    codec = compileStruct(shape, version, flexible);
-    byVersion.set(version, codec);
-  }
-  return codec;
+  const byVersion = cache.getOrInsertComputed(shape, () => new Map());
+  return byVersion.getOrInsertComputed(version, () => compileStruct(shape, version, flexible));
 }
 
 /** Returns true if this version uses compact lengths and tagged fields. */

@@ -308,8 +308,7 @@ export async function verifyHistory(
   { manifest, task }: { readonly manifest: SnapshotManifest; readonly task: Task },
 ): Promise<{ readonly events: ArchiveEvents; readonly checks: readonly SnapshotCheck[] }> {
   const read = async (name: (typeof ARCHIVE_FILES)['timeline' | 'baseline']) => {
-    const all = [];
-    for await (const event of readTimeline(disk, folder, task, name)) all.push(event);
+    const all = await Array.fromAsync(readTimeline(disk, folder, task, name));
     const valid = all.filter((event) => event !== null);
     return { count: all.length, valid, checks: checkSkipped(name, all.length - valid.length) };
   };

@@ -9,9 +9,7 @@ export class TransactionOutcomes {
 
   /** Adds a transaction. Each producer's transactions must be added in offset order. */
   add(transaction: ScannedTransaction): void {
-    const list = this.#byProducer.get(transaction.producerId);
-    if (list === undefined) this.#byProducer.set(transaction.producerId, [transaction]);
-    else list.push(transaction);
+    this.#byProducer.getOrInsert(transaction.producerId, []).push(transaction);
   }
 
   /** Returns the producer's transaction that contains `offset`, if any. */

@@ -162,8 +162,7 @@ export class TopicInput implements TrialInput {
 
   /** Sends in turn, so that `submitted` has the order of the log. */
   #enqueue(step: number, records: readonly InputRecord[]): void {
-    const producer = this.#stepProducers.get(step) ?? this.#createProducer({});
-    this.#stepProducers.set(step, producer);
+    const producer = this.#stepProducers.getOrInsertComputed(step, () => this.#createProducer({}));
     this.#sending = this.#sending.then(() => this.#send(producer, records));
     // `release` reports the failure.
     this.#sending.catch(() => undefined);

@@ -128,9 +128,7 @@ export class Traffic {
   }
 
   getActivity({ clientId }: Pick<Instance, 'clientId'>): Activity {
-    const activity = this.#activities.get(clientId) ?? new Activity();
-    this.#activities.set(clientId, activity);
-    return activity;
+    return this.#activities.getOrInsertComputed(clientId, () => new Activity());
   }
 
   /** Returns the Fetch responses that delivered an input record. */

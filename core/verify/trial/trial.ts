@@ -407,10 +407,10 @@ export class Trial {
   }
 
   async #supervise(): Promise<void> {
-    await new Promise<void>((resolve) => {
-      this.#endPause = resolve;
-      this.lab.clock.schedule(POLL_MS, resolve);
-    });
+    const { promise: paused, resolve } = Promise.withResolvers<void>();
+    this.#endPause = resolve;
+    this.lab.clock.schedule(POLL_MS, resolve);
+    await paused;
     this.#throwIfEnded();
     if (!this.#isComputing) this.#releasePermit?.();
     if (this.instances.every(({ state }) => state === 'dead')) await this.#restart();

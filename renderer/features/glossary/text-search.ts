@@ -32,10 +32,7 @@ export function removeJavaSuffixes(query: string): string {
 }
 
 function toSource(text: string): string {
-  return [...normalise(text)]
-    .slice(0, QUERY_CHARACTERS_MAX)
-    .map((each) => each.replace(/[$()*+?[\\\]^{|}]/, '\\$&'))
-    .join('[ ._-]?');
+  return [...normalise(text)].slice(0, QUERY_CHARACTERS_MAX).map(RegExp.escape).join('[ ._-]?');
 }
 
 /** Matches at the start of a word, so that `LSO` does not find `also`. */

@@ -13,21 +13,6 @@ const CHUNKS_PER_BLOB = 64;
 /** Receives progress updates. Throws to cancel the transfer. */
 type ProgressCallback = (progress: JobProgress) => void;
 
-function toBase64(bytes: Uint8Array): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 0x8000) {
-    text += String.fromCharCode(...bytes.subarray(at, at + 0x8000));
-  }
-  return btoa(text);
-}
-
-function fromBase64(base64: string): Uint8Array<ArrayBuffer> {
-  const text = atob(base64);
-  const bytes = new Uint8Array(text.length);
-  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
-  return bytes;
-}
-
 /**
  * Uploads a file to the lab and returns its upload ID.
  * @throws {LabError} If a call fails. Errors from `report` also propagate.
@@ -40,7 +25,7 @@ export async function uploadFile(session: LabSession, file: File, report: Progre
       const { receivedBytes } = await session.call('snapshots.uploadChunk', {
         upload,
         position,
-        base64: toBase64(chunk),
+        base64: chunk.toBase64(),
       });
       report({ phase: 'receive', doneBytes: receivedBytes, totalBytes: file.size });
     }
@@ -65,7 +50,7 @@ export async function downloadFile(
   try {
     let doneBytes = 0;
     for await (const chunk of fetchChunks(session, download)) {
-      const bytes = fromBase64(chunk.base64);
+      const bytes = Uint8Array.fromBase64(chunk.base64);
       doneBytes += bytes.length;
       report({ phase: 'fetch', doneBytes, totalBytes: chunk.sizeBytes });
       chunks.push(bytes);

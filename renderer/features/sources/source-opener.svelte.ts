@@ -48,23 +48,20 @@ export class SourceOpener {
     this.#window.session.call('snapshots.listSavedRuns', null),
   );
 
+  readonly #started = Promise.withResolvers<void>();
   /** Tail of the queue that serialises open operations. */
-  #queue: Promise<void> = Promise.resolve();
-  #startQueue: () => void = () => undefined;
+  #queue = this.#started.promise;
   readonly #window: OpenerContext;
 
   constructor(labWindow: OpenerContext) {
     this.#window = labWindow;
     this.recent.changesSilently = true;
-    this.#queue = new Promise((resolve) => {
-      this.#startQueue = resolve;
-    });
     desktop?.onOpen((path) => void this.open(path));
   }
 
   /** Starts the queued open operations once the lab is connected. */
   start(): void {
-    this.#startQueue();
+    this.#started.resolve();
   }
 
   /** Selects a newly opened source and shows it, unless it has been closed. */

@@ -22,6 +22,29 @@ function fillLanguage() {
       return groups;
     },
   });
+  for (const { prototype } of [Map, WeakMap])
+    fill(prototype, {
+      getOrInsert(key, value) {
+        return this.getOrInsertComputed(key, () => value);
+      },
+      getOrInsertComputed(key, create) {
+        if (!this.has(key)) prototype.set.call(this, key, create(key));
+        return this.get(key);
+      },
+    });
+  fill(Array, {
+    async fromAsync(items) {
+      const array = [];
+      for await (const item of items) array.push(item);
+      return array;
+    },
+  });
+  fill(Uint8Array, { fromBase64: (base64) => Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)) });
+  fill(Uint8Array.prototype, {
+    toBase64() {
+      return btoa(Array.from(this, (byte) => String.fromCharCode(byte)).join(''));
+    },
+  });
   fill(Promise, {
     withResolvers() {
       const resolvers = {};

@@ -111,9 +111,7 @@ export class Fetcher {
         metadata.requestUpdate();
         continue;
       }
-      const partitions = byNode.get(leader) ?? [];
-      partitions.push(this.#toFetchPartition(state, state.position));
-      byNode.set(leader, partitions);
+      byNode.getOrInsert(leader, []).push(this.#toFetchPartition(state, state.position));
     }
     return { byNode, backoffMs };
   }

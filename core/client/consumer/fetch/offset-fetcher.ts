@@ -76,7 +76,7 @@ export class OffsetFetcher {
     for (const query of queries) {
       const leader = metadata.leaderFor(query.topic, query.partition);
       if (leader === undefined) hasUnknownLeader = true;
-      else byLeader.set(leader, [...(byLeader.get(leader) ?? []), query]);
+      else byLeader.getOrInsert(leader, []).push(query);
     }
     if (hasUnknownLeader) {
       const version = metadata.requestUpdate(

@@ -76,9 +76,7 @@ export class PositionsValidator {
       if (!state.isAwaitingValidation) continue;
       const { position, leaderEpoch } = state;
       const currentLeaderEpoch = this.#deps.metadata.leaderEpochFor(state.topic, state.partition);
-      const validations = byLeader.get(leader) ?? [];
-      validations.push({ state, position, leaderEpoch, currentLeaderEpoch });
-      byLeader.set(leader, validations);
+      byLeader.getOrInsert(leader, []).push({ state, position, leaderEpoch, currentLeaderEpoch });
     }
     if (this.#clock.monotonicMs() < this.#notBeforeMs) return;
     for (const [leader, validations] of byLeader)

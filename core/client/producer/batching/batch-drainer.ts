@@ -99,10 +99,9 @@ export class BatchDrainer {
   /** Records whether a node with ready batches could accept a request. */
   updateNodeLatencyStats(node: Node, canDrain: boolean, nowMs: number): void {
     if (this.#options.availabilityTimeoutMs <= 0) return;
-    const latency = this.#latencies.get(node.id) ?? { drainMs: nowMs, readyMs: nowMs };
+    const latency = this.#latencies.getOrInsertComputed(node.id, () => ({ drainMs: nowMs, readyMs: nowMs }));
     if (canDrain) latency.drainMs = nowMs;
     latency.readyMs = nowMs;
-    this.#latencies.set(node.id, latency);
   }
 
   #isAvailable(leaderId: number): boolean {

@@ -40,18 +40,13 @@ export class TxnPartitionMap {
   readonly #unresolved = new Map<string, number>();
 
   #getOrCreate(partition: string): TxnPartitionEntry {
-    let entry = this.#partitions.get(partition);
-    if (entry === undefined) {
-      entry = {
-        producer: NO_PRODUCER_ID,
-        nextSequence: 0,
-        lastAckedSequence: NONE,
-        lastAckedOffset: NONE,
-        inFlight: [],
-      };
-      this.#partitions.set(partition, entry);
-    }
-    return entry;
+    return this.#partitions.getOrInsertComputed(partition, () => ({
+      producer: NO_PRODUCER_ID,
+      nextSequence: 0,
+      lastAckedSequence: NONE,
+      lastAckedOffset: NONE,
+      inFlight: [],
+    }));
   }
 
   nextSequence(partition: string): number {

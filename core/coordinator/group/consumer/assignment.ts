@@ -1,7 +1,6 @@
 /** Partition assignments of consumer group members, with and without assignment epochs. */
 
 import { toHashMapOrder } from '#core/base/java-hash.ts';
-import { setsEqual } from '#core/base/sets-equal.ts';
 import { javaUuidHash } from '#core/protocol/uuid.ts';
 
 /** Partitions by topic ID (base64url). Topics without assigned partitions are omitted. */
@@ -23,7 +22,9 @@ export const EMPTY_EPOCH_ASSIGNMENT: EpochAssignment = new Map();
 export function assignmentsEqual(a: Assignment, b: Assignment): boolean {
   return (
     a.size === b.size &&
-    [...a].every(([topicId, partitions]) => setsEqual(partitions, b.get(topicId) ?? new Set()))
+    [...a].every(
+      ([topicId, partitions]) => partitions.symmetricDifference(b.get(topicId) ?? new Set()).size === 0,
+    )
   );
 }
 

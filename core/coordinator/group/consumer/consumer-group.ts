@@ -104,8 +104,7 @@ export class ConsumerGroup {
     const owned = new Map<string, Set<number>>();
     const add = (assignment: EpochAssignment): void => {
       for (const [topicId, epochs] of assignment) {
-        const partitions = owned.get(topicId) ?? new Set();
-        owned.set(topicId, partitions);
+        const partitions = owned.getOrInsert(topicId, new Set());
         for (const partition of epochs.keys()) partitions.add(partition);
       }
     };

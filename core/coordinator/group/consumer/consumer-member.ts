@@ -1,4 +1,3 @@
-import { setsEqual } from '#core/base/sets-equal.ts';
 import type { MemberProtocol } from '../group-requests.ts';
 import type { EpochAssignment } from './assignment.ts';
 import { EMPTY_EPOCH_ASSIGNMENT, epochAssignmentsEqual } from './assignment.ts';
@@ -109,7 +108,7 @@ function scalarFieldsEqual(a: ConsumerMember, b: ConsumerMember): boolean {
 
 function nestedFieldsEqual(a: ConsumerMember, b: ConsumerMember): boolean {
   return (
-    setsEqual(a.subscribedTopicNames, b.subscribedTopicNames) &&
+    a.subscribedTopicNames.symmetricDifference(b.subscribedTopicNames).size === 0 &&
     epochAssignmentsEqual(a.assigned, b.assigned) &&
     epochAssignmentsEqual(a.pendingRevocation, b.pendingRevocation) &&
     classicMetadataEqual(a.classic, b.classic)

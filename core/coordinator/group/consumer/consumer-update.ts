@@ -6,7 +6,6 @@
 
 import { requireNonNull } from '#core/base/assert.ts';
 import { javaStringHash, toHashMapOrder } from '#core/base/java-hash.ts';
-import { setsEqual } from '#core/base/sets-equal.ts';
 import { findPatternError } from '../../transaction/id-pattern.ts';
 import type { GroupRecord } from '../group-records.ts';
 import { GroupError, type GroupResultDraft } from '../group-result.ts';
@@ -61,7 +60,7 @@ function getUpdatedMembers({ group, after }: MemberChange): readonly ConsumerMem
 export function updateMemberSubscription({ group, draft, before, after }: MemberChange): boolean {
   if (membersEqual(before, after)) return false;
   draft.add(createMemberRecord(group.groupId, after));
-  return !setsEqual(before.subscribedTopicNames, after.subscribedTopicNames);
+  return before.subscribedTopicNames.symmetricDifference(after.subscribedTopicNames).size > 0;
 }
 
 /** Validates a changed regex and schedules a refresh of the group's regexes if one is due. */

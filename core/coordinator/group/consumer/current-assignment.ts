@@ -121,8 +121,7 @@ function computeNextAssignment(
     };
   }
   for (const [topicId, partitions] of granted) {
-    const epochs = assigned.get(topicId) ?? new Map<number, number>();
-    assigned.set(topicId, epochs);
+    const epochs = assigned.getOrInsert(topicId, new Map());
     for (const partition of partitions) epochs.set(partition, input.targetEpoch);
   }
   return {

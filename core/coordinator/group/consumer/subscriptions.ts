@@ -42,11 +42,8 @@ export function computeSubscribedTopics(
   regexes: Regexes,
 ): Map<string, SubscriptionCount> {
   const counts = new Map<string, SubscriptionCount>();
-  const getOrCreateCount = (topic: string): SubscriptionCount => {
-    const count = counts.get(topic) ?? { byName: 0, byRegex: 0 };
-    counts.set(topic, count);
-    return count;
-  };
+  const getOrCreateCount = (topic: string): SubscriptionCount =>
+    counts.getOrInsert(topic, { byName: 0, byRegex: 0 });
   const used = new Set<string>();
   for (const { subscribedTopicNames, subscribedTopicRegex } of members) {
     for (const topic of subscribedTopicNames) getOrCreateCount(topic).byName++;
@@ -77,7 +74,7 @@ export function getSubscribedTopicNames(member: ConsumerMember, regexes: Regexes
   const { subscribedTopicNames, subscribedTopicRegex } = member;
   const matched = regexes.get(subscribedTopicRegex)?.topics;
   if (matched === undefined || matched.size === 0) return subscribedTopicNames;
-  return subscribedTopicNames.size === 0 ? matched : new Set([...subscribedTopicNames, ...matched]);
+  return subscribedTopicNames.size === 0 ? matched : subscribedTopicNames.union(matched);
 }
 
 /** Returns the IDs of the named topics that exist, in Kafka's iteration order. */

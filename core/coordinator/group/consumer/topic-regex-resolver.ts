@@ -1,5 +1,4 @@
 import type { Clock } from '#core/base/clock.ts';
-import { setsEqual } from '#core/base/sets-equal.ts';
 import type { CoordinatorTimer } from '../../runtime/coordinator-timer.ts';
 import { compilePattern } from '../../transaction/id-pattern.ts';
 import { type GroupResult, GroupResultDraft, responseOnly } from '../group-result.ts';
@@ -92,7 +91,8 @@ export class TopicRegexResolver {
     let hasChanged = false;
     for (const [regex, resolved] of resolution) {
       if (!used.has(regex)) continue;
-      hasChanged ||= !setsEqual(group.resolvedRegexes.get(regex)?.topics ?? new Set(), resolved.topics);
+      const earlier = group.resolvedRegexes.get(regex)?.topics ?? new Set();
+      hasChanged ||= resolved.topics.symmetricDifference(earlier).size > 0;
       after.set(regex, resolved);
       draft.add({ kind: 'regex', group: groupId, regex, value: resolved });
     }

@@ -68,8 +68,8 @@ export class OffsetStore {
     entry: OffsetEntry,
     recordOffset: number,
   ): void {
-    const groups = getOrAdd(this.#pending, producerId, () => new Map<string, Offsets>());
-    const offsets = getOrAdd(groups, group, () => new Map());
+    const groups = this.#pending.getOrInsertComputed(producerId, () => new Map<string, Offsets>());
+    const offsets = groups.getOrInsertComputed(group, () => new Map());
     offsets.set(partitionName(topicPartition), {
       topic: topicPartition.topic,
       partition: topicPartition.partition,
@@ -101,15 +101,6 @@ export class OffsetStore {
   }
 
   #put(group: string, stored: StoredOffset): void {
-    getOrAdd(this.#committed, group, () => new Map()).set(partitionName(stored), stored);
+    this.#committed.getOrInsertComputed(group, () => new Map()).set(partitionName(stored), stored);
   }
-}
-
-function getOrAdd<K, V>(map: Map<K, V>, key: K, create: () => V): V {
-  let value = map.get(key);
-  if (value === undefined) {
-    value = create();
-    map.set(key, value);
-  }
-  return value;
 }

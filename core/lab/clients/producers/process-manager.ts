@@ -303,9 +303,10 @@ export class ProcessManager {
   }
 
   #getRun(workspace: Workspace): { readonly number: number; labelCount: number } {
-    const run = this.#runs.get(workspace) ?? { number: ++this.#lastRunNumber, labelCount: 0 };
-    this.#runs.set(workspace, run);
-    return run;
+    return this.#runs.getOrInsertComputed(workspace, () => ({
+      number: ++this.#lastRunNumber,
+      labelCount: 0,
+    }));
   }
 
   #findFreeClientId(wanted: string): string {

@@ -599,10 +599,9 @@ export class ProducerWorker {
 function formatAcknowledgedOffsets(metadata: readonly RecordMetadata[]): string {
   const spans = new Map<string, { first: number; last: number }>();
   for (const { topic, partition, offset } of metadata) {
-    const span = spans.get(`${topic}-${partition}`) ?? { first: offset, last: offset };
+    const span = spans.getOrInsertComputed(`${topic}-${partition}`, () => ({ first: offset, last: offset }));
     span.first = Math.min(span.first, offset);
     span.last = Math.max(span.last, offset);
-    spans.set(`${topic}-${partition}`, span);
   }
   return [...spans]
     .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -64,9 +64,7 @@ export class ResponseReporter {
   }
 
   #getBatch(number: number) {
-    const batch = this.#batches.get(number) ?? { keys: [] };
-    this.#batches.set(number, batch);
-    return batch;
+    return this.#batches.getOrInsertComputed(number, () => ({ keys: [] }));
   }
 
   #onResponse(notice: ResponseNotice): void {

@@ -78,8 +78,7 @@ export function listFindings({ topics, errors, fenced }: RunResult): Findings {
   const add: Add = (subject, record, value = 1, itemId = record?.id ?? '') => {
     const { kind, topic, group, process, error } = subject;
     const id = `${kind} ${topic?.id} ${group?.id ?? process} ${error}`;
-    const finding = findings.get(id) ?? { ...subject, items: new Map() };
-    findings.set(id, finding);
+    const finding = findings.getOrInsertComputed(id, () => ({ ...subject, items: new Map() }));
     finding.items.set(itemId, { record, value });
   };
   for (const topic of topics) {
@@ -169,10 +168,9 @@ export function listUnequalAutoSends(control: RunResult, changed: RunResult): re
   const automatic = [...control.topics, ...changed.topics].flatMap((each) =>
     each.isAutomatic ? each.id : [],
   );
-  return [...new Set(automatic)].filter((id) => {
-    const [a, b] = [listIds(control, id), listIds(changed, id)];
-    return a.size !== b.size || [...a].some((each) => !b.has(each));
-  });
+  return [...new Set(automatic)].filter(
+    (id) => listIds(control, id).symmetricDifference(listIds(changed, id)).size > 0,
+  );
 }
 
 /**

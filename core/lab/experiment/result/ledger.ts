@@ -109,8 +109,7 @@ export class Ledger {
     const { consumer } = process.settings;
     if (report.kind !== 'polled' || consumer === undefined) return;
     const { groups, byOffset } = this.#getTopic(consumer.topic);
-    const group = groups.get(consumer.groupId) ?? { members: new Set(), received: [] };
-    groups.set(consumer.groupId, group);
+    const group = groups.getOrInsertComputed(consumer.groupId, () => ({ members: new Set(), received: [] }));
     group.members.add(process);
     for (const { partition, offset } of report.records) {
       const slot = byOffset.get(`${partition} ${offset}`);

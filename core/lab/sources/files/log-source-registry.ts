@@ -68,8 +68,9 @@ export class LogSourceRegistry {
       );
       const existing = [...this.#sources.values()].find((source) => source.path === normalizedPath);
       if (existing !== undefined) return existing;
-      const opening = this.#opening.get(normalizedPath) ?? this.#openNow(this.reserveId(), normalizedPath);
-      this.#opening.set(normalizedPath, opening);
+      const opening = this.#opening.getOrInsertComputed(normalizedPath, () =>
+        this.#openNow(this.reserveId(), normalizedPath),
+      );
       return opening.finally(() => this.#opening.delete(normalizedPath));
     });
   }

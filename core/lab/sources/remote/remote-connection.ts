@@ -1,5 +1,5 @@
 import { SerialQueue } from '#core/base/serial-queue.ts';
-import { onAbort, Task, withEitherSignal } from '#core/base/task.ts';
+import { Task } from '#core/base/task.ts';
 import { type ConnectionSettings, getSecurityProtocol } from '#core/client/security/connection-settings.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -96,12 +96,10 @@ export class RemoteConnection<Lab extends ConnectedLab> {
   async connect(settings: ConnectionSettings, cancelled?: AbortSignal): Promise<Lab> {
     const { platform } = this.#local;
     const bus = new EventBus(platform.clock);
-    const closed = this.#closed.signal;
-    const cluster = await withEitherSignal(closed, cancelled, (signal) =>
-      RemoteCluster.connect({ platform, bus, settings, signal }),
-    );
+    const signal = AbortSignal.any(cancelled ? [this.#closed.signal, cancelled] : [this.#closed.signal]);
+    const cluster = await RemoteCluster.connect({ platform, bus, settings, signal });
     return this.#queue.enqueue(async () => {
-      if (closed.aborted || cancelled?.aborted) {
+      if (signal.aborted) {
         await cluster.close();
         throw labError('CANCELLED', labMessage('lab.cancelled'));
       }
@@ -193,12 +191,11 @@ async function cleanUp(
   skip: AbortSignal | undefined,
 ): Promise<void> {
   const abort = new AbortController();
-  const task = new Task({ clock, signal: abort.signal });
+  const task = new Task({ clock, signal: skip ? AbortSignal.any([abort.signal, skip]) : abort.signal });
   const abortIfDown = (): void => {
     if (cluster.isDown) abort.abort();
   };
   const cancelTimeout = clock.schedule(REMOTE_CLEANUP_TIMEOUT_MS, () => abort.abort());
-  const removeSkipListener = onAbort(skip, () => abort.abort());
   const unsubscribe = bus.subscribe(abortIfDown);
   abortIfDown();
   try {
@@ -206,7 +203,6 @@ async function cleanUp(
     await task.race(workspaces.leave(task));
   } finally {
     cancelTimeout();
-    removeSkipListener();
     unsubscribe();
   }
 }

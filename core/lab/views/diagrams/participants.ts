@@ -101,7 +101,7 @@ function selectParticipants(
   });
   const sharedIds = new Set(selected.flatMap(([, { transactionalIds }]) => [...transactionalIds]));
   const otherInstances = all.filter(
-    (entry) => !selected.includes(entry) && [...entry[1].transactionalIds].some((id) => sharedIds.has(id)),
+    (entry) => !selected.includes(entry) && !sharedIds.isDisjointFrom(entry[1].transactionalIds),
   );
   const kept = [...selected, ...otherInstances.reverse()].slice(0, clientsMax);
   const collect = (field: 'partitions' | 'transactionalIds' | 'groupIds') =>
@@ -133,11 +133,9 @@ function collectActivity(
   const activities = new Map<string, ClientActivity>();
   const getActivity = (clientId: string | null, instance?: string): ClientActivity => {
     const key = instance ?? clientId ?? '';
-    const activity =
-      activities.get(key) ??
-      Object.assign(new ClientActivity(), { clientId: clientId ?? '', processId: instance ?? null });
-    activities.set(key, activity);
-    return activity;
+    return activities.getOrInsertComputed(key, () =>
+      Object.assign(new ClientActivity(), { clientId: clientId ?? '', processId: instance ?? null }),
+    );
   };
   const entries = history.listEntries(source === undefined ? at : PRESENT, true);
   const instances = findInstances(

@@ -82,10 +82,9 @@ function mergeByName(objects: readonly FigureObject[]): readonly FigureObject[] 
 function findName(text: string, name: string): number {
   // A number or a small letter would match by chance.
   if (!/\p{Lu}|\p{L}./u.test(name)) return -1;
-  const escaped = name.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
   // "Broker 2" has a capital only at the start of a sentence. "브로커 3대" is a count.
   const pattern = new RegExp(
-    `(?<![\\p{L}\\d_.-])${escaped}(?![.-]?\\w|개|대)`,
+    `(?<![\\p{L}\\d_.-])${RegExp.escape(name)}(?![.-]?\\w|개|대)`,
     name.includes(' ') ? 'giu' : 'gu',
   );
   const isName = ({ index }: { readonly index: number }) =>

@@ -75,7 +75,7 @@ function parseNumberPredicate(text: string): ((value: number) => boolean) | unde
 /** Compiles a case-insensitive pattern in which `*` matches any text. Quotation marks around it may belong to the text or not. */
 function compileGlob(pattern: string): (value: string | null) => boolean {
   const quoted = /^"(.+)"$/.exec(pattern)?.[1];
-  const escaped = (quoted ?? pattern).split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
+  const escaped = (quoted ?? pattern).split('*').map(RegExp.escape);
   const test = new RegExp(`^(${quoted ? '"?' : ''})${escaped.join('.*')}\\1$`, 'i');
   return (value) => value !== null && test.test(value);
 }

@@ -1,12 +1,6 @@
 import { getEventListeners } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import {
-  Task,
-  TaskCancelledError,
-  type TaskProgress,
-  withEitherSignal,
-  withTimeoutSignal,
-} from '#core/base/task.ts';
+import { Task, TaskCancelledError, type TaskProgress, withTimeoutSignal } from '#core/base/task.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 
 describe('task progress', () => {
@@ -67,16 +61,6 @@ describe('Task.yieldIfDue', () => {
     await rejected;
     expect(() => task.yieldIfDue()).toThrow(TaskCancelledError);
   });
-});
-
-it.each([0, 1] as const)('withEitherSignal follows signal %i and removes its listeners', async (index) => {
-  const controllers = [new AbortController(), new AbortController()] as const;
-  await withEitherSignal(controllers[0].signal, controllers[1].signal, async (signal) => {
-    expect(signal?.aborted).toBe(false);
-    controllers[index].abort();
-    expect(signal?.aborted).toBe(true);
-  });
-  expect(controllers.flatMap(({ signal }) => getEventListeners(signal, 'abort'))).toEqual([]);
 });
 
 it('cancels concurrent operations through one listener, which it then removes', async () => {

@@ -14,9 +14,7 @@ function copyAssignment(assignment: Assignment): MutableAssignment {
 
 /** Adds a partition to an assignment. */
 function assign(assignment: MutableAssignment, topicId: string, partition: number): void {
-  const partitions = assignment.get(topicId);
-  if (partitions === undefined) assignment.set(topicId, new Set([partition]));
-  else partitions.add(partition);
+  assignment.getOrInsert(topicId, new Set()).add(partition);
 }
 
 /** Removes a partition from an assignment, and the topic if it has no partitions left. */
@@ -362,13 +360,8 @@ class HeterogeneousAssignmentBuilder {
 
   /** Returns each member's current partitions of the topic, in ascending order. */
   #partitionsByOwner(topicId: string): Map<number, number[]> {
-    const owned = new Map<number, number[]>();
-    this.#getOwners(topicId).forEach((owner, partition) => {
-      const partitions = owned.get(owner);
-      if (partitions === undefined) owned.set(owner, [partition]);
-      else partitions.push(partition);
-    });
-    return owned;
+    const owners = this.#getOwners(topicId);
+    return Map.groupBy(owners.keys(), (partition) => owners[partition] as number);
   }
 
   #move(topicId: string, partition: number, to: number): void {
