@@ -104,8 +104,8 @@ export const PROCESS_SETTINGS = {
 
 /** The result of a producer's batch, or of one attempt to send it. */
 export const BATCH_RESULT = {
-  /** NONE, or the closest error code, which earlier versions read. Never show it, because no broker may have returned it. */
-  error: name,
+  /** Only in old recordings, whose upgrade derives `exception` from this error code. */
+  error: optional(name),
   /** The name of the Java exception. Absent on success. */
   exception: optional(name),
 };

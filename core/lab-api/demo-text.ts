@@ -3,7 +3,7 @@ const FENCING_RULE = 'Kafka rejects writes with an older epoch, which is called 
 
 /**
  * The demo's English narration, shared by the window and the CLI. Placeholders are fields of `DemoValues`. Log snapshots store the
- * names of headlines and sentences, and an earlier version rejects a story with a name that it lacks.
+ * names of headlines and sentences, so story-schema.ts must convert a name that is changed or removed here.
  */
 export const DEMO_TEXT = {
   'demo.headline.ready': 'Kill or pause a producer mid-transaction',

@@ -97,25 +97,15 @@ export class BatchReporter {
     onBatchRetried: ({ topic, partition, batch, error }) =>
       this.#add({
         type: 'producer.batchRetried',
-        data: { topic, partition, batch, error, exception: ERRORS[error].exception },
+        data: { topic, partition, batch, exception: ERRORS[error].exception },
       }),
     onBatchSplit: ({ topic, partition, batch }) => {
       this.#add({ type: 'producer.batchSplit', data: { topic, partition, batch } });
       this.#release(batch);
     },
-    onBatchCompleted: ({ topic, partition, batch, error, exception, baseOffset, attempts }) => {
-      this.#add({
-        type: 'producer.batchCompleted',
-        data: {
-          topic,
-          partition,
-          batch,
-          error,
-          exception: exception && getExceptionName(exception),
-          baseOffset,
-          attempts,
-        },
-      });
+    onBatchCompleted: ({ topic, partition, batch, exception, baseOffset, attempts }) => {
+      const result = { exception: exception && getExceptionName(exception), baseOffset, attempts };
+      this.#add({ type: 'producer.batchCompleted', data: { topic, partition, batch, ...result } });
       this.#release(batch);
     },
     onResponse: ({ api, correlationId, nodeId, sizeBytes, errors: [failure] }) => {

@@ -94,7 +94,7 @@ function addArrivals(lines: readonly TimelineLine[]): readonly TimelineLine[] {
  */
 function addException(line: TimelineLine): TimelineLine {
   if (line.type !== 'producer.batchCompleted' && line.type !== 'producer.batchRetried') return line;
-  const { error } = line.data;
+  const { error = 'NONE' } = line.data;
   if (error === 'NONE' || line.data.exception !== undefined) return line;
   const isSpecific = error !== 'UNKNOWN_SERVER_ERROR' && Object.hasOwn(ERRORS, error);
   const exception = isSpecific ? ERRORS[error as ErrorName].exception : 'KafkaException';

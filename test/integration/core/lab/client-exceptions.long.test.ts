@@ -145,17 +145,20 @@ describe.each([
 });
 
 it.each([
-  ['send send abort', undefined],
-  ['send stop send wait', 'TimeoutException'],
-  ['step send send abort', 'KafkaException'],
-])('a recording of "%s" that has only error codes gets the exception %s', async (script, exception) => {
-  const { lab } = await play(script, 'shop', 2);
-  const lines = lab.sim.lab.journal
-    .since(0)
-    .filter((event) => event.type === 'producer.batchCompleted')
-    .map((event) => ({ ...event, data: { ...event.data, exception: undefined } }));
-  expect(upgradeRecording([], lines).at(-1)?.data).toMatchObject({ exception });
-});
+  ['send send abort', undefined, 'NONE'],
+  ['send stop send wait', 'TimeoutException', 'REQUEST_TIMED_OUT'],
+  ['step send send abort', 'KafkaException', 'UNKNOWN_SERVER_ERROR'],
+])(
+  'a recording of "%s" that has only error codes gets the exception %s',
+  async (script, exception, error) => {
+    const { lab } = await play(script, 'shop', 2);
+    const lines = lab.sim.lab.journal
+      .since(0)
+      .filter((event) => event.type === 'producer.batchCompleted')
+      .map((event) => ({ ...event, data: { ...event.data, error, exception: undefined } }));
+    expect(upgradeRecording([], lines).at(-1)?.data).toMatchObject({ exception });
+  },
+);
 
 it('tells that an abort discarded an unsent record', async () => {
   const { lab } = await play('step send send abort', 'shop', 2);
