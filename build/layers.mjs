@@ -118,7 +118,7 @@ export const NODE_FOLDERS = ['core/platform', 'core/host', 'core/cli', 'electron
 
 /** Files outside core/lab-api that the renderer may import: utilities, texts, and Kafka's names, errors and commands. */
 export const RENDERER_SHARED_FILES =
-  /^core\/(base\/(bounded-map|disk-error|escape-unprintable|external-process|find-first-index|format-message|free-name|group-by|java-hash|join-first|known|lso-blocker|message|preview-among|quote-for-shell|same-producer|task|topic-partition|user-text)|config\/client\/implemented-keys|course\/(example-comments|excerpts)|doctor\/(errors\/parse-error-text|kafka-commands)|format\/(file-names|record-content)|protocol\/(errors|internal-topics)|.+-messages)\.ts$/;
+  /^core\/(base\/(bounded-map|disk-error|escape-unprintable|external-process|find-first-index|format-message|free-name|java-hash|join-first|known|lso-blocker|message|preview-among|quote-for-shell|same-producer|task|topic-partition|user-text)|config\/client\/implemented-keys|course\/(example-comments|excerpts)|doctor\/(errors\/parse-error-text|kafka-commands)|format\/(file-names|record-content)|protocol\/(errors|internal-topics)|.+-messages)\.ts$/;
 
 /** View code, which projects the history and may not interpret events. The renderer reads them in one file, for invalidation. */
 export const VIEW_FILES =

@@ -10,11 +10,11 @@
 import { execFileSync, execSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { prepareApplication } from '../test/electron/old/lowered-build.mjs';
 import { createPackageConfig } from './electron-builder.mjs';
 import { findElectron } from './lib/electron.mjs';
 import { ROOT } from './lib/install.mjs';
 import { buildIfStale } from './lib/stale.mjs';
+import { prepareApplication } from './old-electron/lowered-build.mjs';
 
 function fail(message) {
   console.error(`\nPackaging failed: ${message}`);

@@ -7,10 +7,10 @@ import { fileURLToPath } from 'node:url';
 import { _electron, test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
 import type { MessageBoxOptions } from 'electron';
 import { findInstalledElectron, hasDisplay } from '../../build/lib/electron.mjs';
+import { prepareApplication } from '../../build/old-electron/lowered-build.mjs';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { SourceMenu } from '../e2e/pages/source-menu.ts';
 import { createUserEnvironment } from '../support/system/user-environment.ts';
-import { prepareApplication } from './old/lowered-build.mjs';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** The folder with the package.json and the dist/ under test. */

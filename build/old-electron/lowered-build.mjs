@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { findInstalledElectron } from '../../../build/lib/electron.mjs';
-import { ROOT } from '../../../build/lib/install.mjs';
+import { findInstalledElectron } from '../lib/electron.mjs';
+import { ROOT } from '../lib/install.mjs';
 
 /** Electron 25 has this Chromium, whose V8 also runs its Node. */
 const CHROMIUM = 114;
@@ -40,7 +40,7 @@ export async function prepareApplication() {
 async function lower(dist, polyfills) {
   const { transform } = await import('lightningcss');
   const { transformWithOxc } = await import('vite');
-  const { NODE_ENTRIES } = await import('../../../build/vite.node.config.mjs');
+  const { NODE_ENTRIES } = await import('../vite.node.config.mjs');
   const rewrite = async (name, change) => {
     const file = path.join(dist, name);
     fs.writeFileSync(file, await change(read(file)));
