@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import path from 'node:path';
+import { normalize } from 'pathe';
 import { chromium } from 'playwright';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findBrowser, installBrowserIfNeeded } from '../../../build/lib/test-browser.mjs';
 import { getLaunchOptions } from '../../support/system/browser.ts';
+import { repositoryPath } from '../../support/system/files.ts';
 import { stubPlatform } from '../../support/system/stub-platform.ts';
 
 vi.mock('node:child_process', { spy: true });
@@ -25,9 +26,9 @@ it.each([
 });
 
 describe('on Linux', () => {
-  const SYSTEM = path.resolve('/usr/bin/chromium');
-  const WRAPPER = path.resolve('/usr/bin/chromium-browser');
-  const DOWNLOADED = chromium.executablePath();
+  const SYSTEM = repositoryPath('bin/chromium');
+  const WRAPPER = repositoryPath('bin/chromium-browser');
+  const DOWNLOADED = normalize(chromium.executablePath());
   const MACHINE = {
     files: {} as Record<string, string>,
     system: 'debian',
@@ -46,13 +47,13 @@ describe('on Linux', () => {
     onTestFinished(() => void Object.assign(process, { getuid }));
     process.getuid = () => machine.uid;
     stubPlatform('linux');
-    vi.stubEnv('PATH', '/usr/bin');
-    vi.spyOn(fs, 'existsSync').mockImplementation((file) => files.has(String(file)));
+    vi.stubEnv('PATH', repositoryPath('bin'));
+    vi.spyOn(fs, 'existsSync').mockImplementation((file) => files.has(normalize(String(file))));
     vi.spyOn(fs, 'readFileSync').mockImplementation(
-      (file, options) => files.get(String(file)) ?? readFileSync(file, options),
+      (file, options) => files.get(normalize(String(file))) ?? readFileSync(file, options),
     );
     const run = (program: string, args: readonly string[]): boolean => {
-      if (program === DOWNLOADED) return machine.hasLibraries;
+      if (normalize(program) === DOWNLOADED) return machine.hasLibraries;
       if (!args.includes('install')) return true;
       const isApt = program === 'apt-get';
       installers.push(isApt ? 'apt' : 'playwright');
@@ -80,7 +81,8 @@ describe('on Linux', () => {
     ['uses apt only on Debian', { canDownload: false, system: 'ubuntu' }, ['playwright'], undefined],
   ])('%s', (_, machine, installers, browser) => {
     expect(setUp(machine).installers).toEqual(installers);
-    expect(findBrowser()).toBe(browser);
+    const found = findBrowser();
+    expect(found && normalize(found)).toBe(browser);
   });
 
   it('gives the cause of a failed download, and announces the change to the system', () => {
