@@ -1,4 +1,4 @@
-import { LAYERS, NODE_FOLDERS, RENDERER_SHARED_FILES, TYPE_ONLY_IMPORTS } from './layers.mjs';
+import { LAB_ORDER, LAYERS, NODE_FOLDERS, RENDERER_SHARED_FILES, TYPE_ONLY_IMPORTS } from './layers.mjs';
 
 const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
   name: `layer-${folder.replace('/', '-')}`,
@@ -15,18 +15,36 @@ const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
   },
 }));
 
+const toLabPattern = (entries) => `^core/lab/(${entries.join('|')})`;
+
+const labRules = LAB_ORDER.map((entry, index) => ({
+  name: `lab-order-${entry.replace(/\W.*/, '')}`,
+  comment: `core/lab/${entry} may import only what precedes it in LAB_ORDER (build/layers.mjs).`,
+  severity: 'error',
+  from: { path: toLabPattern([entry]) },
+  to: { path: '^core/lab/', pathNot: toLabPattern(LAB_ORDER.slice(0, index + 1)) },
+}));
+
 export default {
   forbidden: [
     ...layerRules,
+    ...labRules,
+    {
+      name: 'lab-order-is-complete',
+      comment: 'Add the folder to LAB_ORDER (build/layers.mjs).',
+      severity: 'error',
+      from: {},
+      to: { path: '^core/lab/', pathNot: toLabPattern(LAB_ORDER) },
+    },
     {
       name: 'lab-uses-the-cluster-interface',
       comment:
-        'Use Cluster (core/lab/sources/cluster.ts). Only its embedded implementation may import the broker.',
+        'Use Cluster (core/lab/cluster/cluster.ts). Only its embedded implementation may import the broker.',
       severity: 'error',
       // Groups in log files are replayed with the coordinator's data structures.
       from: {
         path: '^core/lab/',
-        pathNot: '^core/lab/(sources/embedded/|views/groups/(group-views|stored-groups)\\.ts$)',
+        pathNot: '^core/lab/(backends/embedded/|cluster/groups/)',
       },
       to: { path: '^core/(broker|log|coordinator)/' },
     },
@@ -34,8 +52,8 @@ export default {
       name: 'embedded-cluster-is-private',
       comment: 'Only the composition root selects the implementation of Cluster.',
       severity: 'error',
-      from: { pathNot: '^core/lab/(sources/embedded/|lab\\.ts$)' },
-      to: { path: '^core/lab/sources/embedded/' },
+      from: { pathNot: '^core/lab/(backends/embedded/|lab\\.ts$)' },
+      to: { path: '^core/lab/backends/embedded/' },
     },
     {
       name: 'no-cycles',

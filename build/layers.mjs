@@ -107,6 +107,29 @@ export const LAYERS = {
   renderer: ['core/lab-api'],
 };
 
+/** The entries of core/lab, lowest first. Each may import only itself and earlier ones, also for types. */
+export const LAB_ORDER = [
+  'storage/',
+  'cluster/',
+  'clients/',
+  'recording/',
+  'backends/',
+  'views/',
+  'diagnosis/',
+  'sandbox/',
+  'recorder/',
+  'result/',
+  'runs/',
+  'notes/',
+  'sources/',
+  'export/',
+  'lab.ts',
+  'commands/',
+  'calls/',
+  'serve-window.ts',
+  'player/',
+];
+
 /** Folders from which a layer may additionally import with `import type`. */
 export const TYPE_ONLY_IMPORTS = {
   'core/lab-api': ['core/config', 'core/history', 'core/inspect/views'],

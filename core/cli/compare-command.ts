@@ -8,12 +8,16 @@ import {
   type ComparePlan,
   type CompareView,
 } from '#core/lab-api/compare/compare-contract.ts';
-import { describeComparison } from '#core/lab-api/compare/describe-comparison.ts';
-import { formatComparisonMarkdown, listFigures, toGrid } from '#core/lab-api/compare/format-comparison.ts';
 import { rankRows } from '#core/lab-api/compare/rank-rows.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { ReadResult } from '#core/lab-api/records/read-records.ts';
 import { LIST_BYTES_MAX, type ListReading } from '#core/lab-api/records/record-list.ts';
+import { describeComparison } from '#core/lab-api/texts/compare/describe-comparison.ts';
+import {
+  formatComparisonMarkdown,
+  listFigures,
+  toGrid,
+} from '#core/lab-api/texts/compare/format-comparison.ts';
 import {
   CommandError,
   EXIT_FAILED,

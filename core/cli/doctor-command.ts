@@ -8,12 +8,12 @@ import { explainError } from '#core/doctor/errors/explain-error.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { toRelativePath } from '#core/inspect/read/nested-log-directory.ts';
 import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import { LogSourceRegistry } from '#core/lab/backends/files/log-source-registry.ts';
+import { RemoteCluster } from '#core/lab/backends/remote/remote-cluster.ts';
 import type { DiagnosisOptions } from '#core/lab/diagnosis/collect-evidence.ts';
 import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
-import { LogSourceRegistry } from '#core/lab/sources/files/log-source-registry.ts';
-import { toLogSource } from '#core/lab/sources/logs/cluster-source.ts';
-import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { toLogSource } from '#core/lab/recording/cluster-source.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import {
   type DiagnosisView,
   ERROR_TEXT_MAX,

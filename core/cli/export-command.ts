@@ -12,7 +12,7 @@ import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { parsePartitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { tryListDirectory } from '#core/inspect/read/file-access.ts';
 import { NotALogError, statUserPath, UnreadableError } from '#core/inspect/read/partition-files.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import type {
   ExportFormat,

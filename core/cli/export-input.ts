@@ -11,9 +11,9 @@ import { findSourcePartitions } from '#core/inspect/cluster-copies.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findOffsetByTimestamp, type TimestampLookupResult } from '#core/inspect/pages/index-lookup.ts';
 import { NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import type { ExportSource } from '#core/lab/export/export-source.ts';
-import { createRemoteExport, downloadPartitions } from '#core/lab/export/remote-export.ts';
-import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
+import { RemoteCluster } from '#core/lab/backends/remote/remote-cluster.ts';
+import type { ExportSource } from '#core/lab/sources/capture/export-source.ts';
+import { createRemoteExport, downloadPartitions } from '#core/lab/sources/capture/remote-export.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import {

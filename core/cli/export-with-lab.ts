@@ -11,7 +11,7 @@ import { isRunFile } from '#core/lab/export/run-files.ts';
 import { toSnapshotError } from '#core/lab/export/snapshot-error.ts';
 import { readUntickedOfRuns } from '#core/lab/export/unticked-topics.ts';
 import { Lab } from '#core/lab/lab.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type {
   ExportedFileView,
   ExportFormat,

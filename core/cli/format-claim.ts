@@ -9,7 +9,7 @@ import {
   judgeClaim,
   judgeMisconception,
   type ObservedCheck,
-} from '#core/lab-api/claim-messages.ts';
+} from '#core/lab-api/texts/claim-messages.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import type { ClaimConclusion, ClaimOutcome, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 

@@ -1,7 +1,7 @@
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type {
   CauseView,
   DiagnosisDetail,

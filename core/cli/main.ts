@@ -475,7 +475,7 @@ async function reportError(error: unknown): Promise<number> {
   }
   const { KafkaError } = await import('#core/protocol/kafka-error.ts');
   if (error instanceof LabError || error instanceof KafkaError) {
-    const { describeFailure } = await import('#core/lab/describe-failure.ts');
+    const { describeFailure } = await import('#core/lab/cluster/describe-failure.ts');
     const { message, hint } = describeFailure(error);
     printError(commandName, hint === null ? message : `${message.replace(/\.?$/, '.')} ${hint}`);
     return toErrorStatus(EXIT_FAILED);

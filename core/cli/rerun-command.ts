@@ -5,21 +5,21 @@ import { onAbort, Task } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { readArchiveText } from '#core/lab/calls/snapshot-calls.ts';
-import { readExperiment, readQuestion } from '#core/lab/experiment/plan-rerun.ts';
-import type { Answer, Question, Simulator } from '#core/lab/experiment/rerun.ts';
-import { readScript } from '#core/lab/experiment/script.ts';
-import { readRunText } from '#core/lab/export/drafts.ts';
+import { readExperiment, readQuestion } from '#core/lab/commands/plan-rerun.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { describeOutcome } from '#core/lab-api/experiment/describe-outcomes.ts';
+import { readRunText } from '#core/lab/notes/drafts.ts';
+import type { Answer, Question, Simulator } from '#core/lab/result/rerun.ts';
+import { readScript } from '#core/lab/result/script.ts';
+import { type Changes, EXPERIMENT_LIMITS, type SettingChange } from '#core/lab-api/experiment/experiment.ts';
+import type { PlayedStep } from '#core/lab-api/experiment/experiment-contract.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
+import { describeOutcome } from '#core/lab-api/texts/experiment/describe-outcomes.ts';
 import {
   describeMissing,
   describeOmission,
   describePlayed,
   describeStep,
-} from '#core/lab-api/experiment/describe-steps.ts';
-import { type Changes, EXPERIMENT_LIMITS, type SettingChange } from '#core/lab-api/experiment/experiment.ts';
-import type { PlayedStep } from '#core/lab-api/experiment/experiment-contract.ts';
-import { LabError } from '#core/lab-api/lab-error.ts';
+} from '#core/lab-api/texts/experiment/describe-steps.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
 import {

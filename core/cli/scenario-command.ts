@@ -9,7 +9,7 @@ import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { Scenario } from '#core/lab/runs/scenarios/scenario.ts';
-import { CLAIM_MESSAGES } from '#core/lab-api/claim-messages.ts';
+import { CLAIM_MESSAGES } from '#core/lab-api/texts/claim-messages.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import {
   type ClaimId,

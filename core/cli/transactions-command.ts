@@ -10,13 +10,13 @@ import {
   abortTransaction,
   previewAbort,
   previewFence,
-} from '#core/lab/transactions/abort-transaction.ts';
+} from '#core/lab/cluster/transactions/abort-transaction.ts';
 import {
   describeTransactionalId,
   findHangingTransactions,
-} from '#core/lab/transactions/find-transactions.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+} from '#core/lab/cluster/transactions/find-transactions.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { CommandError, printError, printLine, UsageError } from './command.ts';
 import { type ClusterArguments, loadClusterSettings } from './source-options.ts';

@@ -7,6 +7,7 @@ import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { resolveChildProgram } from '#core/host/entries.ts';
 import { listReplayOptions } from '#core/lab-api/replay-options.ts';
+import { describeSchedule } from '#core/lab-api/texts/verify-messages.ts';
 import {
   countReplays,
   isJudged,
@@ -14,7 +15,6 @@ import {
   listCountedTrials,
   listDecisiveTrials,
 } from '#core/lab-api/trial-attempts.ts';
-import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { assertSafeOutputPath, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { REPLAYS_MAX } from '#core/verify/fault-search.ts';

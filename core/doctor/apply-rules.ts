@@ -1,5 +1,5 @@
 /** Turns the evidence collected from a source into a diagnosis. */
-import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage, joinSentences } from '#core/lab-api/texts/diagnosis-messages.ts';
 import {
   compareSeverity,
   type DiagnosisView,

@@ -1,7 +1,7 @@
 import { isDiskError } from '#core/base/disk-error.ts';
 import { describeError, type Message, MessageError } from '#core/base/message.ts';
 import type { Task } from '#core/base/task.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type { FindingCode } from '#core/lab-api/views/diagnosis-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 

@@ -8,7 +8,7 @@ import { translateComments } from '#core/course/example-comments.ts';
 import type { InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { BROKEN_EXAMPLE, SAVED_EXAMPLES } from '#core/lab-api/course-outline.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { resolveUserEnvironment } from './login-path.ts';
 
 const JAVA_VERSION_MIN = 25;

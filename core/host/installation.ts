@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { arch, homedir, platform, release } from 'node:os';
-import type { Installation } from '#core/lab/installation.ts';
+import type { Installation } from '#core/lab/storage/installation.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { getBuiltPath, getUnpackedPath } from './entries.ts';
 import { findExamples, hasJava, saveExample } from './example-projects.ts';

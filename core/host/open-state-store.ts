@@ -1,4 +1,4 @@
-import { StateStore } from '#core/lab/state-store.ts';
+import { StateStore } from '#core/lab/storage/state-store.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 
 export type { StateStore };

@@ -5,7 +5,7 @@ import { type Message, MessageError, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { onAbort } from '#core/base/task.ts';
 import type { SearchHost, SearchRun } from '#core/lab/runs/verify/search-service.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import {
   createTemporaryDirectory,

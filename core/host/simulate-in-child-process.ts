@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process';
 import { onAbort, TaskCancelledError } from '#core/base/task.ts';
-import type { Simulator } from '#core/lab/experiment/rerun.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { Simulator } from '#core/lab/result/rerun.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { resolveChildProgram } from './entries.ts';
 
 /** Answers a question in a process of its own, so that the lab and its clients keep running. That process writes no file. */

@@ -1,6 +1,7 @@
 /** Entry point of the simulation process. It answers one question from `simulateInChildProcess`, and exits when the lab does. */
-import type { Question } from '#core/lab/experiment/rerun.ts';
-import { answerQuestion } from '#core/lab/experiment/simulation/answer-question.ts';
+
+import { answerQuestion } from '#core/lab/player/simulation/answer-question.ts';
+import type { Question } from '#core/lab/result/rerun.ts';
 import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
 import { describeInstallation } from './installation.ts';
 import { TERMINAL_SIGNALS } from './termination.ts';

@@ -13,7 +13,7 @@ import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { SearchService } from '#core/lab/runs/verify/search-service.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';

@@ -3,7 +3,7 @@ import { onAbort, type TaskControl } from '#core/base/task.ts';
 import type { EventBatch } from '#core/events/event-feed.ts';
 import type { CallName, InputOf, OutputOf } from './contract.ts';
 import { LabError, labError } from './lab-error.ts';
-import { labMessage } from './lab-messages.ts';
+import { labMessage } from './texts/lab-messages.ts';
 import type { LabTransport, ServerMessage, WindowMessage } from './transport.ts';
 
 interface PendingCall {

@@ -1,6 +1,6 @@
 import { type Message, MessageError } from '#core/base/message.ts';
 import type { LabErrorCode } from './lab-error-code.ts';
-import { labMessage } from './lab-messages.ts';
+import { labMessage } from './texts/lab-messages.ts';
 import type { LabFailure } from './views/lab-views.ts';
 
 /** A failed lab call, with a message and a hint for the user. */

@@ -11,7 +11,7 @@ import type { EventBatch, EventFeed } from '#core/events/event-feed.ts';
 import type { Json } from '#core/events/events.ts';
 import { type CallName, type LabHandlers, labContract } from './contract.ts';
 import { createTooLongError, LabError, labError } from './lab-error.ts';
-import { labMessage } from './lab-messages.ts';
+import { labMessage } from './texts/lab-messages.ts';
 import type { LabTransport, ServerMessage } from './transport.ts';
 import type { LabFailure } from './views/lab-views.ts';
 

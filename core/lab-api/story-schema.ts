@@ -16,9 +16,9 @@ import {
   time,
 } from '#core/events/event-fields.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber } from './common-schemas.ts';
-import { DEMO_TEXT } from './demo-text.ts';
 import { DISK_FIGURE } from './disk-schema.ts';
 import { RESULT_FIGURE } from './experiment/result-figure.ts';
+import { DEMO_TEXT } from './texts/demo-text.ts';
 import type { DemoSentence, DemoSituation } from './views/demo-views.ts';
 import { CONDITION_NAMES, MOMENT_NAMES } from './views/moment-views.ts';
 import {

@@ -1,7 +1,7 @@
 /** Selects the attempts at a fault that decide a search. The worst attempt counts, unless it shows nothing about the application. */
 import { getOwn } from '#core/base/get-own.ts';
 import type { Message } from '#core/base/message.ts';
-import type { verifyMessage } from './verify-messages.ts';
+import type { verifyMessage } from './texts/verify-messages.ts';
 import type { TrialView } from './views/verify-views.ts';
 
 type Reason = Extract<

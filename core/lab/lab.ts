@@ -14,9 +14,9 @@ import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worke
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { formatDiagnostics } from '#core/lab-api/diagnostics.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type {
   BrokerCount,
   LabView,
@@ -25,11 +25,25 @@ import type {
 } from '#core/lab-api/views/lab-views.ts';
 import type { Note } from '#core/lab-api/views/story-views.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
+import {
+  claimClusterDirectory,
+  getClusterDirectory,
+  listDataDirectories,
+  readBrokerCount,
+  rejectLinkedSiblings,
+} from './backends/embedded/cluster-directories.ts';
+import { COORDINATOR_STATES } from './backends/embedded/coordinator-states.ts';
+import { EmbeddedCluster } from './backends/embedded/embedded-cluster.ts';
+import { planCopy } from './backends/embedded/plan-copy.ts';
+import { writeCopy } from './backends/embedded/write-copy.ts';
+import { LogSourceRegistry } from './backends/files/log-source-registry.ts';
+import { RecentPaths } from './backends/files/recent-paths.ts';
+import { followPolls } from './backends/remote/follow-polls.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
+import { identifyClients, type SocketOwnerLookup } from './clients/external/identify-clients.ts';
 import { InstanceTracker } from './clients/external/instance-tracker.ts';
 import { reportPositions } from './clients/external/report-positions.ts';
-import { identifyClients, type SocketOwnerLookup } from './clients/identify-clients.ts';
 import {
   createProcessConnection,
   createTopic,
@@ -39,14 +53,19 @@ import {
 import type { ProcessLauncher } from './clients/producers/launcher.ts';
 import { ProcessManager, type StoppedClient } from './clients/producers/process-manager.ts';
 import { RecordLists } from './clients/producers/record-lists.ts';
-import { Recorder } from './experiment/recorder.ts';
-import type { Rerun, RerunPlan, Simulator } from './experiment/rerun.ts';
-import { listPositionNotes } from './export/drafts.ts';
-import type { SnapshotPlatform } from './export/export-source.ts';
+import { Workspaces } from './clients/workspaces.ts';
+import { type Cluster, createTopicResolver } from './cluster/cluster.ts';
+import { type ClusterLogs, withHistory } from './cluster/logs/log-source.ts';
 import { SavedRuns } from './export/saved-runs.ts';
 import { SnapshotService } from './export/snapshot-service.ts';
 import { UntickedTopics } from './export/unticked-topics.ts';
-import type { Installation } from './installation.ts';
+import { listPositionNotes } from './notes/drafts.ts';
+import { Recorder } from './recorder/recorder.ts';
+import { FrameStore, IDLE_FRAMES_MAX } from './recording/frames/frame-store.ts';
+import { createPresentState } from './recording/lab-state.ts';
+import { listRecordedEvents } from './recording/recording.ts';
+import { StateReporter } from './recording/state-reporter.ts';
+import type { Rerun, RerunPlan, Simulator } from './result/rerun.ts';
 import { Comparisons } from './runs/compare/comparisons.ts';
 import { Demo } from './runs/demo/demo.ts';
 import type { LabContext } from './runs/lab-context.ts';
@@ -55,39 +74,21 @@ import type { Lesson } from './runs/lessons/lesson.ts';
 import { LessonRunner } from './runs/lessons/lesson-runner.ts';
 import type { Scenario } from './runs/scenarios/scenario.ts';
 import { ScenarioRunner } from './runs/scenarios/scenario-runner.ts';
-import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
+import { startTemporaryLab } from './runs/temporary-lab.ts';
 import type { SearchService } from './runs/verify/search-service.ts';
 import { createFaultInjector } from './sandbox/create-fault-injector.ts';
 import { BROKER_DISK_LIMITS, NO_AGE_LIMIT } from './sandbox/disk-limits.ts';
 import { Removals } from './sandbox/removals.ts';
 import { Stepper } from './sandbox/stepper.ts';
-import { Workspaces } from './sandbox/workspaces.ts';
-import { type Cluster, createTopicResolver } from './sources/cluster.ts';
-import {
-  claimClusterDirectory,
-  getClusterDirectory,
-  listDataDirectories,
-  readBrokerCount,
-  rejectLinkedSiblings,
-} from './sources/embedded/cluster-directories.ts';
-import { COORDINATOR_STATES } from './sources/embedded/coordinator-states.ts';
-import { EmbeddedCluster } from './sources/embedded/embedded-cluster.ts';
-import { planCopy } from './sources/embedded/plan-copy.ts';
-import { writeCopy } from './sources/embedded/write-copy.ts';
+import type { SnapshotPlatform } from './sources/capture/export-source.ts';
 import { ExcerptKeeper } from './sources/excerpts.ts';
-import { LogSourceRegistry } from './sources/files/log-source-registry.ts';
-import { RecentPaths } from './sources/files/recent-paths.ts';
-import { FrameStore, IDLE_FRAMES_MAX } from './sources/frames/frame-store.ts';
 import { createLabSource } from './sources/lab-source.ts';
-import { createPresentState } from './sources/lab-state.ts';
-import { type ClusterLogs, withHistory } from './sources/logs/log-source.ts';
 import { createOpenedSource } from './sources/opened-source.ts';
-import { listRecordedEvents } from './sources/recording.ts';
-import { followPolls } from './sources/remote/follow-polls.ts';
-import { RemoteConnection } from './sources/remote/remote-connection.ts';
+import { RemoteConnection } from './sources/remote-connection.ts';
 import type { Source } from './sources/source.ts';
-import { StateReporter } from './sources/state-reporter.ts';
-import { StateStore } from './state-store.ts';
+import type { Installation } from './storage/installation.ts';
+import { StateStore } from './storage/state-store.ts';
+import type { TemporaryDirectory } from './storage/temporary-directory.ts';
 import { LaneViews } from './views/lane-views.ts';
 
 /** A temporary data directory, and the clients to list in the sandbox. */

@@ -7,7 +7,7 @@ import type { LabTransport } from '#core/lab-api/transport.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { createLabHandlers } from './calls/handlers.ts';
 import { isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
-import { describeFailure } from './describe-failure.ts';
+import { describeFailure } from './cluster/describe-failure.ts';
 import type { Lab } from './lab.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Learns from runs without faults how the application behaves, and proves that its output can be judged. */
 import { MessageError } from '#core/base/message.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import { describeDisagreement } from './disagreement.ts';
 import {
   type Expectation,

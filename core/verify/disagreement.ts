@@ -1,7 +1,7 @@
 /** Explains why the runs without faults give no expected output. */
 import { joinFirst } from '#core/base/join-first.ts';
 import type { Message } from '#core/base/message.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import type { Observation, OutputRecord } from './observation.ts';
 import { listHandledIds } from './trial/clean-run.ts';
 import { findInputIds, toInputUuid } from './workload.ts';

@@ -4,11 +4,11 @@ import { type Message, translateMessage } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { listReplayOptions } from '#core/lab-api/replay-options.ts';
+import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/texts/verify-messages.ts';
+import { violationMessagesKo } from '#core/lab-api/texts/violation-messages.ts';
 import { isJudged, isReplayOnly, listCountedTrials } from '#core/lab-api/trial-attempts.ts';
-import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import type { ReplayReport, ReportSection } from '#core/lab-api/views/replay-views.ts';
 import type { TrialView, VerifyReport, ViolationView } from '#core/lab-api/views/verify-views.ts';
-import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
 import type { UserCommands } from './trial/user-commands.ts';
 
 const TEMPLATES = { en: {}, ko: { ...verifyMessagesKo, ...violationMessagesKo } };

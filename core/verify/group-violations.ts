@@ -1,7 +1,7 @@
 /** Reports one mistake as one violation, although different faults reveal it through different causes. */
 import { getOwn } from '#core/base/get-own.ts';
+import type { Cause } from '#core/lab-api/texts/violation-messages.ts';
 import type { Explanation, ViolationView } from '#core/lab-api/views/verify-views.ts';
-import type { Cause } from '#core/lab-api/violation-messages.ts';
 
 /**
  * For a cause, the more general causes of which it is also a symptom, in order of preference. The fix of each must cover the symptom.

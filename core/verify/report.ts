@@ -1,5 +1,6 @@
 /** Summarises the trials of a search, including everything that it did not try. */
 import type { Message } from '#core/base/message.ts';
+import { describeSchedule, verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import {
   countReplays,
   findBlockingTrial,
@@ -9,7 +10,6 @@ import {
   listCountedTrials,
   listDecisiveTrials,
 } from '#core/lab-api/trial-attempts.ts';
-import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type {
   ApplicationLine,
   Guarantee,

@@ -1,8 +1,8 @@
 /** Selects what a pass leaves untested for one application. The report's `notTried` has the details of the plan. */
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import { isJudged, listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { TrialView } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from './baseline.ts';
 import { ROUND_TRIPS_MAX } from './fault-points.ts';

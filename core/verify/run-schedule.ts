@@ -1,8 +1,8 @@
 import { MessageError } from '#core/base/message.ts';
 import { isForbidden } from '#core/checks/check-delivery.ts';
-import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { describeSchedule, verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
+import { violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import type { Explanation, Schedule, TrialView } from '#core/lab-api/views/verify-views.ts';
-import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import type { Baseline } from './baseline.ts';
 import { explain, listViolatingRecords } from './explain/explain.ts';
 import { needs } from './faults/fault-table.ts';

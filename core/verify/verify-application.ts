@@ -6,8 +6,8 @@ import type { Mutable } from '#core/base/mutable.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type {
   ApplicationLine,
   Schedule,

@@ -3,9 +3,9 @@ import { getOwn } from '#core/base/get-own.ts';
 import { MessageError } from '#core/base/message.ts';
 import type { Network } from '#core/base/network.ts';
 import type { Platform } from '#core/base/platform.ts';
-import type { SocketOwnerLookup } from '#core/lab/clients/identify-clients.ts';
+import type { SocketOwnerLookup } from '#core/lab/clients/external/identify-clients.ts';
 import type { Lab, LabOptions } from '#core/lab/lab.ts';
-import type { TemporaryDirectory } from '#core/lab/runs/temporary-lab.ts';
+import type { TemporaryDirectory } from '#core/lab/storage/temporary-directory.ts';
 
 /** The most that one run of a shell command may print, on both streams together. */
 export const COMMAND_OUTPUT_LIMITS = { lines: 20_000, characters: 8_000_000 };

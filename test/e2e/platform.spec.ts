@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { expect } from '@playwright/test';
-import { StateStore } from '#core/lab/state-store.ts';
+import { StateStore } from '#core/lab/storage/state-store.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import { CLUSTER_FILE } from '#core/log/directory/cluster-file.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { describeMissing } from '#core/lab-api/experiment/describe-steps.ts';
+import { describeMissing } from '#core/lab-api/texts/experiment/describe-steps.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { type LabFixture, test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';

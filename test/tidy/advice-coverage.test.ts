@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import * as lessons from '#core/course/lessons/lesson-exports.ts';
-import { violationMessage } from '#core/lab-api/violation-messages.ts';
+import { violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import { ADVICE_CHECKS } from '../compat/advice/all-checks.ts';
 
 test('every fix of verify has a check on Apache Kafka, and no check names a removed fix', () => {

@@ -1,8 +1,8 @@
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { ConsumerCall, PolledRecord } from '#core/lab/clients/producers/producer-messages.ts';
-import { skipBetweenPolls, skipToSessionTimeout } from '#core/lab/clients/skip-time.ts';
 import type { RunProducerSettings } from '#core/lab/runs/runner.ts';
 import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
+import { skipBetweenPolls, skipToSessionTimeout } from '#core/lab/sandbox/skip-time.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
 

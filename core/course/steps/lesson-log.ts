@@ -11,8 +11,8 @@ import { readFileHexView } from '#core/inspect/pages/hex-view.ts';
 import { readBatchRange } from '#core/inspect/pages/read-page.ts';
 import type { ByteField } from '#core/inspect/views/byte-views.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
+import { requireCapability } from '#core/lab/cluster/cluster.ts';
 import type { LessonContext } from '#core/lab/runs/lessons/lesson.ts';
-import { requireCapability } from '#core/lab/sources/cluster.ts';
 import { DISK_FIGURE } from '#core/lab-api/disk-schema.ts';
 import type {
   DiskFigure,

@@ -3,7 +3,7 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';

@@ -3,10 +3,10 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { ADMIN_CLIENT_ID } from '#core/lab/clients/lab-clients.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import { type ClusterPartition, requireCapability } from '#core/lab/cluster/cluster.ts';
 import { awaitOutcome, send } from '#core/lab/runs/producer-actions.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
-import { type ClusterPartition, requireCapability } from '#core/lab/sources/cluster.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';

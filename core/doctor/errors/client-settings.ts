@@ -1,6 +1,6 @@
 /** The client settings behind an error. Clients name them differently, so the remedies themselves name none. */
 import type { Message } from '#core/base/message.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type { ErrorId } from './causes.ts';
 
 /** A client library whose settings Doctor knows. */

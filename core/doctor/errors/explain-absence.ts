@@ -1,6 +1,6 @@
 /** Decides what it means that no finding shows a cause: it is ruled out only if the source would have shown it. */
 import type { Message } from '#core/base/message.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type { CauseId, CauseView, FindingCode } from '#core/lab-api/views/diagnosis-views.ts';
 import { findErrorHint } from '#core/protocol/errors.ts';
 import { type Evidence, listRecords, listTransactionalIds } from '../evidence.ts';

@@ -1,6 +1,6 @@
 /** Explains a pasted error by selecting among the findings of a source, so that the two cannot disagree. */
 import { type Message, verbatim } from '#core/base/message.ts';
-import { describeWithHint, diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
+import { describeWithHint, diagnosisMessage, joinSentences } from '#core/lab-api/texts/diagnosis-messages.ts';
 import {
   CAUSE_STATUSES,
   type CauseId,

@@ -1,7 +1,7 @@
 /** The rule about the present state of transactional IDs. */
 
 import { partitionName } from '#core/base/topic-partition.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { formatDescribeCommand } from '../kafka-commands.ts';
 import { describeDuration, formatList, type Rule, toStateLink } from './rule.ts';

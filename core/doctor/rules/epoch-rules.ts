@@ -1,5 +1,5 @@
 /** Findings about the ends of epochs and transactional IDs, from the coordinator's records. */
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type { DiagnosisDetail } from '#core/lab-api/views/diagnosis-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { type EpochEnding, findTopicChange, isTakeover, listEpochEndings } from '../epoch-endings.ts';

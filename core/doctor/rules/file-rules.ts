@@ -1,7 +1,7 @@
 import { verbatim } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type { COPY_CODES } from '#core/lab-api/views/diagnosis-views.ts';
 import { formatDumpCommand } from '../kafka-commands.ts';
 import { addOmitted, type Rule } from './rule.ts';

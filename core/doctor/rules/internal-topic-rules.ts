@@ -1,5 +1,5 @@
 import type { Message } from '#core/base/message.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { UncreatableTopic } from '../evidence.ts';
 import type { Rule } from './rule.ts';

@@ -1,6 +1,6 @@
 /** Rules about transactions that are open in a partition. */
 import { partitionName } from '#core/base/topic-partition.ts';
-import { describeProducer, diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { describeProducer, diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import type { Evidence } from '../evidence.ts';
 import { isHanging } from '../is-hanging.ts';

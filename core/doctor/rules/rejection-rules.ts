@@ -1,7 +1,7 @@
 /** Findings about the rejected requests in a source's history, each with its cause if the evidence shows one. */
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage, joinSentences } from '#core/lab-api/texts/diagnosis-messages.ts';
 import { findErrorHint, getErrorDescription } from '#core/protocol/errors.ts';
 import { listCauses } from '../errors/causes.ts';
 import { type Evidence, listRecords, type Rejection, type SequenceGap } from '../evidence.ts';

@@ -5,7 +5,7 @@
 
 import { verbatim } from '#core/base/message.ts';
 import { getEffectiveMinIsr } from '#core/base/min-isr.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type { REPLICA_CODES } from '#core/lab-api/views/diagnosis-views.ts';
 import type { DegradedPartition } from '../evidence.ts';
 import { formatDescribeTopicCommand } from '../kafka-commands.ts';

@@ -1,6 +1,6 @@
 import { joinFirst } from '#core/base/join-first.ts';
 import { type Message, verbatim } from '#core/base/message.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type { EvidenceLink, FindingView } from '#core/lab-api/views/diagnosis-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { Evidence, StateRecord } from '../evidence.ts';

@@ -1,7 +1,7 @@
 /** Rules about how records are produced and consumed. */
 import { partitionName } from '#core/base/topic-partition.ts';
-import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
-import { violationMessage } from '#core/lab-api/violation-messages.ts';
+import { diagnosisMessage, joinSentences } from '#core/lab-api/texts/diagnosis-messages.ts';
+import { violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import type { DeletedOffset, Redelivery } from '../evidence.ts';
 import { formatDescribeGroupCommand, formatGetOffsetsCommand } from '../kafka-commands.ts';
 import { describeDuration, formatList, type Rule } from './rule.ts';

@@ -1,6 +1,7 @@
 /** The one reader that turns a user's text into records, for the editor, `compare` and `verify`. */
 import { MessageError } from '#core/base/message.ts';
 import { decodeUserText } from '#core/base/user-text.ts';
+import { recordMessage } from '../texts/record-messages.ts';
 import { findMisfit, isExported, listIgnored, toFields, toRecords } from './record-fields.ts';
 import {
   countDataBytes,
@@ -11,7 +12,6 @@ import {
   type ListReading,
   type ListRecord,
 } from './record-list.ts';
-import { recordMessage } from './record-messages.ts';
 import { createLineCounter, createLineError, requireCount } from './source-item.ts';
 import { formatObject, listFields, splitJson, toText } from './split-json.ts';
 import { splitTable } from './split-table.ts';

@@ -1,8 +1,8 @@
 /** Reads a record from the fields of a JSON object or the cells of a row: in the user's form, or as an export or a Kafka tool has them. */
 import * as v from 'valibot';
 import type { Message } from '#core/base/message.ts';
+import { recordMessage } from '../texts/record-messages.ts';
 import { type ListRecord, listRecord, type RecordData } from './record-list.ts';
-import { recordMessage } from './record-messages.ts';
 import { createLineError, type SourceItem } from './source-item.ts';
 import { listElements, listFields, minify, toText } from './split-json.ts';
 

@@ -1,6 +1,6 @@
 import { type Message, MessageError } from '#core/base/message.ts';
+import { recordMessage } from '../texts/record-messages.ts';
 import { LIST_RECORDS_MAX } from './record-list.ts';
-import { recordMessage } from './record-messages.ts';
 
 /** A line, a JSON value or a row of the user's text. */
 export interface SourceItem<Content> {

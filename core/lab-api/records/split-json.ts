@@ -1,7 +1,7 @@
 /** Splits JSON into the texts of its parts. `JSON.parse` would round a number such as 9007199254740993, and reorder fields. */
 import { createScanner } from 'jsonc-parser';
 import { describeError } from '#core/base/message.ts';
-import { recordMessage } from './record-messages.ts';
+import { recordMessage } from '../texts/record-messages.ts';
 import { createLineCounter, createLineError, requireCount, type SourceItem } from './source-item.ts';
 
 interface Span {

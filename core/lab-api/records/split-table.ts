@@ -1,7 +1,7 @@
 /** Splits a CSV or TSV table into its rows. */
 import Papa from 'papaparse';
 import { MessageError } from '#core/base/message.ts';
-import { recordMessage } from './record-messages.ts';
+import { recordMessage } from '../texts/record-messages.ts';
 import { createLineCounter, createLineError, requireCount, type SourceItem } from './source-item.ts';
 
 /** The names in the header of a table, and its other rows. */

@@ -1,6 +1,7 @@
 /** View types for the fencing demo. Offsets refer to partition 0 of the demo topic. */
-import type { DEMO_TEXT } from '../demo-text.ts';
+
 import type { RecordedRun } from '../recorded-run.ts';
+import type { DEMO_TEXT } from '../texts/demo-text.ts';
 
 type KeysUnder<Prefix extends string, Key = keyof typeof DEMO_TEXT> = Key extends `${Prefix}.${infer Name}`
   ? Name

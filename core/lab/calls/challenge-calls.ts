@@ -6,7 +6,7 @@ import { searchFix } from '#core/challenge/search-fix.ts';
 import { isValidProgram } from '#core/lab-api/challenge-program.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { FixSearchView } from '#core/lab-api/views/challenge-views.ts';
 import type { ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import { toGameReplay, toGameStep } from '../export/game-replay.ts';

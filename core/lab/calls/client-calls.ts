@@ -1,8 +1,8 @@
 import { toConsumerProcess } from '#core/lab-api/consumer-process.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
+import { rejectInternalTopic } from '../commands/sandbox-topics.ts';
 import type { Lab } from '../lab.ts';
-import { rejectInternalTopic } from '../sandbox/sandbox-topics.ts';
 import { listExternalClients } from '../views/external-client-views.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';

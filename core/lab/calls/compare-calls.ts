@@ -1,12 +1,12 @@
 import { TaskCancelledError } from '#core/base/task.ts';
-import { compareMessage } from '#core/lab-api/compare/compare-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
-import { recordMessage } from '#core/lab-api/records/record-messages.ts';
+import { compareMessage } from '#core/lab-api/texts/compare/compare-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
+import { recordMessage } from '#core/lab-api/texts/record-messages.ts';
 import { expandTemplate } from '../clients/producers/producer-plan.ts';
+import { readProducerList } from '../commands/producer-records.ts';
 import type { Lab } from '../lab.ts';
-import { readProducerList } from '../sandbox/producer-records.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the `compare.*` calls. */

@@ -5,7 +5,7 @@ import { CONSUMER_CONFIG } from '#core/config/client/consumer-config.ts';
 import { PRODUCER_CONFIG } from '#core/config/client/producer-config.ts';
 import type { ConfigTable } from '#core/config/definition/config-def.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type {
   KeyInput,
   KeyPartitionsView,

@@ -1,6 +1,6 @@
 import { array } from 'valibot';
 import { SAVED_CONNECTION, type SavedConnection } from '#core/lab-api/saved-connection.ts';
-import type { StateStore } from '../state-store.ts';
+import type { StateStore } from '../storage/state-store.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 const STATE_KEY = 'connections';

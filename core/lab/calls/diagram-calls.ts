@@ -1,6 +1,6 @@
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { buildProducerDiagram } from '../views/diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../views/diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../views/diagrams/sequence/sequence-view.ts';

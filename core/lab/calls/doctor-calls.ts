@@ -1,11 +1,11 @@
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
+import { withUserErrors } from '../backends/files/log-source-registry.ts';
 import { withAdmin } from '../clients/lab-clients.ts';
+import { planAbort } from '../cluster/transactions/plan-abort.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import type { Lab } from '../lab.ts';
-import { withUserErrors } from '../sources/files/log-source-registry.ts';
 import { requirePresent } from '../sources/source.ts';
-import { planAbort } from '../transactions/plan-abort.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import type { SourceQueries } from './source-queries.ts';
 

@@ -1,10 +1,10 @@
 import { Task } from '#core/base/task.ts';
 import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import type { StoryText } from '#core/lab-api/views/story-views.ts';
-import { planRerun, readExperiment } from '../experiment/plan-rerun.ts';
-import { describeOrigin } from '../experiment/run-origin.ts';
-import { readRunText } from '../export/drafts.ts';
+import { planRerun, readExperiment } from '../commands/plan-rerun.ts';
+import { describeOrigin } from '../commands/run-origin.ts';
 import type { Lab } from '../lab.ts';
+import { readRunText } from '../notes/drafts.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireRestart } from './lab-calls.ts';
 import { readArchiveText } from './snapshot-calls.ts';

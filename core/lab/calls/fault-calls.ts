@@ -1,9 +1,9 @@
 import { listHolds } from '#core/history/stepping.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES, WRITE_APIS } from '#core/protocol/fault-rule.ts';
+import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
-import { requireCapability } from '../sources/cluster.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import type { SourceQueries } from './source-queries.ts';
 

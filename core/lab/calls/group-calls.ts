@@ -1,8 +1,8 @@
 import type { Task } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { PartitionLagView } from '#core/lab-api/views/group-views.ts';
-import type { LogSource } from '../sources/logs/log-source.ts';
-import { countLag } from '../views/groups/count-lag.ts';
+import type { LogSource } from '../cluster/logs/log-source.ts';
+import { countLag } from '../views/count-lag.ts';
 import type { SourceQueries } from './source-queries.ts';
 
 /** The scan limits of one `groups.lag` call, divided equally among the partitions that have a lag. */

@@ -1,5 +1,4 @@
 import type { LabHandlers } from '#core/lab-api/contract.ts';
-import { recordCalls } from '../experiment/record-calls.ts';
 import type { Lab } from '../lab.ts';
 import { createAppCalls } from './app-calls.ts';
 import { createChallengeCalls } from './challenge-calls.ts';
@@ -16,6 +15,7 @@ import { createLabCalls, STATE_QUERIES } from './lab-calls.ts';
 import { LANE_QUERIES } from './lane-calls.ts';
 import { createOpenedCalls, LOG_QUERIES } from './log-calls.ts';
 import { createProducerCalls, PRODUCER_QUERIES } from './producer-calls.ts';
+import { recordCalls } from './record-calls.ts';
 import { createRemoteCalls } from './remote-calls.ts';
 import { REQUEST_QUERIES } from './request-calls.ts';
 import { createRunCalls } from './run-calls.ts';

@@ -1,15 +1,14 @@
 import { PRESENT } from '#core/history/timeline.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { Checkpoint } from '../clients/producers/checkpoint.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
 import { createNoProcessError } from '../clients/producers/process-manager.ts';
 import { validateProducer } from '../clients/producers/validate-producer.ts';
-import type { Lab } from '../lab.ts';
 import {
   checkNextRecords,
   labelNextRecord,
@@ -19,9 +18,10 @@ import {
   rewindList,
   setList,
   setPattern,
-} from '../sandbox/producer-records.ts';
-import { ensureTopic } from '../sandbox/sandbox-topics.ts';
-import { createPresentState } from '../sources/lab-state.ts';
+} from '../commands/producer-records.ts';
+import { ensureTopic } from '../commands/sandbox-topics.ts';
+import type { Lab } from '../lab.ts';
+import { createPresentState } from '../recording/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
 import { takeStoredPreviews } from '../views/stored-previews.ts';
 import type { NamespaceHandlers } from './handler-support.ts';

@@ -4,13 +4,13 @@ import { toFrameHexView } from '#core/inspect/pages/hex-view.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { RequestDetailsView } from '#core/lab-api/views/request-views.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
-import { FieldTreeBuilder } from '../sources/frames/field-tree.ts';
-import { listGaps, listRequests, toRequestView } from '../sources/frames/list-requests.ts';
-import { listHistories } from '../sources/recording.ts';
+import { FieldTreeBuilder } from '../recording/frames/field-tree.ts';
+import { listHistories } from '../recording/recording.ts';
+import { listGaps, listRequests, toRequestView } from '../views/list-requests.ts';
 import { toTimelineItem } from '../views/timeline-items.ts';
 import type { SourceAccess, SourceQueries } from './source-queries.ts';
 

@@ -1,6 +1,6 @@
+import { requireCapability, requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { readProgress, updateProgress } from '../runs/lessons/course-progress.ts';
-import { requireCapability, requireRunningBroker } from '../sources/cluster.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
 import { readWindowSettings } from './lab-calls.ts';
 

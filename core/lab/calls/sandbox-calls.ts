@@ -4,19 +4,19 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { growTopic } from '../clients/lab-clients.ts';
-import type { Lab } from '../lab.ts';
 import {
   cleanSandboxLog,
   configureSandboxTopic,
   readLogConfigs,
   rollSandboxSegment,
-} from '../sandbox/log-cleanup.ts';
+} from '../commands/log-cleanup.ts';
 import {
   checkSandboxTopic,
   createSandboxTopic,
   deleteSandboxTopic,
   listSandboxTopics,
-} from '../sandbox/sandbox-topics.ts';
+} from '../commands/sandbox-topics.ts';
+import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 import type { SourceQueries } from './source-queries.ts';

@@ -1,10 +1,14 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { dirName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { type StoryText, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { addLists } from '../clients/add-lists.ts';
+import { addLists } from '../commands/add-lists.ts';
+import { listLeftovers } from '../commands/leftover-notes.ts';
+import { listExportTopics } from '../export/list-topics.ts';
+import { toSnapshotError } from '../export/snapshot-error.ts';
+import { Lab, type SnapshotCopy } from '../lab.ts';
 import {
   deleteDraft,
   findDraft,
@@ -12,12 +16,8 @@ import {
   listDrafts,
   listNoteTopics,
   saveDraft,
-} from '../export/drafts.ts';
-import { listLeftovers } from '../export/leftover-notes.ts';
-import { listExportTopics } from '../export/list-topics.ts';
-import { findRunScope } from '../export/run-scope.ts';
-import { toSnapshotError } from '../export/snapshot-error.ts';
-import { Lab, type SnapshotCopy } from '../lab.ts';
+} from '../notes/drafts.ts';
+import { findRunScope } from '../sources/capture/run-scope.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireRestart } from './lab-calls.ts';
 

@@ -8,11 +8,11 @@ import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { CallName, InputOf, LabHandlers, OutputOf } from '#core/lab-api/contract.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
+import { withUserErrors } from '../backends/files/log-source-registry.ts';
+import type { LogSource } from '../cluster/logs/log-source.ts';
+import { createSchemaCache } from '../cluster/logs/schema-cache.ts';
 import type { Lab } from '../lab.ts';
-import { withUserErrors } from '../sources/files/log-source-registry.ts';
-import type { LogSource } from '../sources/logs/log-source.ts';
-import { createSchemaCache } from '../sources/logs/schema-cache.ts';
-import type { Recording } from '../sources/recording.ts';
+import type { Recording } from '../recording/recording.ts';
 import type { Source } from '../sources/source.ts';
 
 /** The calls that take a `source`, except for those that write files or restart the lab. */

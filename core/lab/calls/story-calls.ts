@@ -1,7 +1,7 @@
 import { PRESENT } from '#core/history/timeline.ts';
 import type { MomentView } from '#core/lab-api/views/moment-views.ts';
+import { listHistories } from '../recording/recording.ts';
 import { isRestored } from '../sandbox/is-restored.ts';
-import { listHistories } from '../sources/recording.ts';
 import { findCondition } from '../views/moments/find-condition.ts';
 import { Headlines } from '../views/moments/headlines.ts';
 import { getHeadlines, listMoments, type Moment } from '../views/moments/list-moments.ts';

@@ -1,5 +1,5 @@
-import { skipToTransactionTimeout } from '../clients/skip-time.ts';
 import type { Lab } from '../lab.ts';
+import { skipToTransactionTimeout } from '../sandbox/skip-time.ts';
 import { toTransactionView } from '../views/transaction-views.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import type { SourceQueries } from './source-queries.ts';

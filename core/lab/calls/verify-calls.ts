@@ -1,6 +1,6 @@
 import { assert } from '#core/base/assert.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { SAVED_FORM, type SearchView } from '#core/lab-api/verify-contract.ts';
 import type { Lab } from '../lab.ts';
 import type { SearchService } from '../runs/verify/search-service.ts';

@@ -1,6 +1,6 @@
 import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import type { DatedTopic, ProducerSettings, RecordTopic } from '#core/lab-api/views/lab-views.ts';
-import type { ClusterTopic } from '../sources/cluster.ts';
+import type { ClusterTopic } from '../cluster/cluster.ts';
 
 /** Returns the topic that has a name now. */
 export type FindTopic = (name: string) => Pick<ClusterTopic, 'createdAtMs' | 'deletionCount'> | undefined;

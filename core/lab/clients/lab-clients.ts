@@ -3,8 +3,8 @@
 import { KafkaAdmin, type NewTopic } from '#core/client/admin/kafka-admin.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { createDiskFailedError } from '../describe-failure.ts';
-import { type Cluster, getClientBootstrap, requireRunningBroker } from '../sources/cluster.ts';
+import { type Cluster, getClientBootstrap, requireRunningBroker } from '../cluster/cluster.ts';
+import { createDiskFailedError } from '../cluster/describe-failure.ts';
 import type { ProcessConnection } from './producers/producer-messages.ts';
 
 /** The client ID of `writeSeedRecords`. */

@@ -18,8 +18,8 @@ import { describeSkippedFolders } from '#core/inspect/read/skipped-folders.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import {
   COPY_CODES,
   FINDING_CODES,
@@ -27,9 +27,9 @@ import {
   REPLICA_CODES,
 } from '#core/lab-api/views/diagnosis-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { type Cluster, isBrokerRunning } from '../sources/cluster.ts';
-import type { LoadedDirectory, LogSource } from '../sources/logs/log-source.ts';
-import { countLag } from '../views/groups/count-lag.ts';
+import { type Cluster, isBrokerRunning } from '../cluster/cluster.ts';
+import type { LoadedDirectory, LogSource } from '../cluster/logs/log-source.ts';
+import { countLag } from '../views/count-lag.ts';
 import { findUncreatableTopic } from './find-uncreatable-topic.ts';
 import { readRequestHistory } from './read-request-history.ts';
 import {

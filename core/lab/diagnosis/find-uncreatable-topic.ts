@@ -1,6 +1,6 @@
 import type { UncreatableTopic } from '#core/doctor/evidence.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import type { Cluster } from '../sources/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 
 const REPLICATION_SETTINGS = {
   [TRANSACTION_STATE]: 'transaction.state.log.replication.factor',

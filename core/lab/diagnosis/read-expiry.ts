@@ -5,8 +5,8 @@ import { Coverage } from '#core/doctor/coverage.ts';
 import { describeExpiry } from '#core/doctor/rules/epoch-rules.ts';
 import type { DiagnosisDetail } from '#core/lab-api/views/diagnosis-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { toLogSource } from '../sources/logs/cluster-source.ts';
-import { RemoteCluster } from '../sources/remote/remote-cluster.ts';
+import { RemoteCluster } from '../backends/remote/remote-cluster.ts';
+import { toLogSource } from '../recording/cluster-source.ts';
 import { sampleStateLog } from './sample-logs.ts';
 import { groupStateRecords } from './state-records.ts';
 

@@ -5,7 +5,7 @@ import { getCallerOutcome } from '#core/history/request.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { formatClient } from '#core/lab-api/process-id.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
-import type { Cluster } from '../sources/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { findRedeliveries } from './find-redeliveries.ts';
 
 const TRANSACTION_APIS = [

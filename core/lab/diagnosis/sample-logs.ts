@@ -12,7 +12,7 @@ import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey } from '#core/protocol/stored/offset-commit.ts';
-import type { LogSource } from '../sources/logs/log-source.ts';
+import type { LogSource } from '../cluster/logs/log-source.ts';
 
 /** A scan ends after the batch that reaches this size. */
 export const SCAN_BYTES_MAX = 1024 * 1024;

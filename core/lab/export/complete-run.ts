@@ -14,12 +14,12 @@ import {
 } from '#core/lab-api/views/story-views.ts';
 import { toDeletedKey } from '#core/snapshot/scope/topic-choice.ts';
 import { isCoordinatorTopic } from '#core/snapshot/source/log-snapshot.ts';
+import type { RunText } from '../notes/drafts.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { listOversizedTopics } from '../sandbox/disk-limits.ts';
 import { listTopicVersions } from '../sandbox/topic-versions.ts';
+import type { ExportSource, SnapshotPlatform } from '../sources/capture/export-source.ts';
 import type { Source } from '../sources/source.ts';
-import type { RunText } from './drafts.ts';
-import type { ExportSource, SnapshotPlatform } from './export-source.ts';
 import { withOpenedSnapshot } from './private-snapshot.ts';
 import type { RunTarget, UnfinishedRun } from './run-files.ts';
 import { SnapshotService, type SnapshotServiceContext } from './snapshot-service.ts';

@@ -6,7 +6,7 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { trackProgress, writeFile, writeZip } from '#core/snapshot/save/write-file.ts';
@@ -19,9 +19,9 @@ import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
 import { isMetadataTopic } from '#core/snapshot/source/snapshot-directory.ts';
 import { checkTrimmed, trimLog } from '#core/snapshot/source/trim-logs.ts';
-import { type Cluster, requireCapability } from '../sources/cluster.ts';
+import { type Cluster, requireCapability } from '../cluster/cluster.ts';
+import { downloadPartitions } from '../sources/capture/remote-export.ts';
 import type { Source } from '../sources/source.ts';
-import { downloadPartitions } from './remote-export.ts';
 
 /** Identifies the partition, segment or record range to export. */
 export interface LogPartSelection {

@@ -1,6 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { TransferChunk } from '#core/lab-api/views/snapshot-views.ts';
 
 const CHUNK_BYTES = 256 * 1024;

@@ -3,7 +3,7 @@
 import { formatMessage } from '#core/base/format-message.ts';
 import type { Game } from '#core/challenge/game.ts';
 import { listProgram } from '#core/lab-api/challenge-program.ts';
-import { CHALLENGE_TEXT, toAnomalyMessage } from '#core/lab-api/challenge-text.ts';
+import { CHALLENGE_TEXT, toAnomalyMessage } from '#core/lab-api/texts/challenge-text.ts';
 import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import { toGameView } from '../views/game-view.ts';
 

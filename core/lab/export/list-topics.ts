@@ -4,12 +4,12 @@ import type { ExportTopicView, SnapshotPartitionView } from '#core/lab-api/views
 import { isUserTopic } from '#core/protocol/internal-topics.ts';
 import { scanBatches } from '#core/snapshot/scope/coordinator-records.ts';
 import type { SourceTopic } from '#core/snapshot/scope/topic-choice.ts';
-import { findHistory } from '../sources/recording.ts';
+import { findHistory } from '../recording/recording.ts';
+import { createLogScanner } from '../sources/capture/export-source.ts';
+import { sumSizesIfAllKnown } from '../sources/capture/remote-export.ts';
+import type { RunScope } from '../sources/capture/run-scope.ts';
 import type { Source } from '../sources/source.ts';
-import { createLogScanner } from './export-source.ts';
 import { readSourceTopics } from './read-source-topics.ts';
-import { sumSizesIfAllKnown } from './remote-export.ts';
-import type { RunScope } from './run-scope.ts';
 
 /** Records are counted only in the first few small topics, because that reads their logs. */
 const COUNTED_MAX = { topics: 50, bytes: 64 * 1024 };

@@ -3,11 +3,11 @@ import type { Task } from '#core/base/task.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
-import { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
-import { OpenedArchive } from '../sources/files/opened-archive.ts';
+import { DirectoryLogSource } from '../backends/files/directory-log-source.ts';
+import { OpenedArchive } from '../backends/files/opened-archive.ts';
+import type { SnapshotPlatform } from '../sources/capture/export-source.ts';
 import { createOpenedSource } from '../sources/opened-source.ts';
 import type { Source } from '../sources/source.ts';
-import type { SnapshotPlatform } from './export-source.ts';
 
 interface OpenContext {
   readonly platform: Platform;

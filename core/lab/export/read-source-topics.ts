@@ -8,10 +8,10 @@ import {
   type TopicMentions,
 } from '#core/snapshot/scope/source-topics.ts';
 import { type SourceTopic, toDeletedKey } from '#core/snapshot/scope/topic-choice.ts';
-import { listHistories, listRecordedEvents, type Recording } from '../sources/recording.ts';
+import { listHistories, listRecordedEvents, type Recording } from '../recording/recording.ts';
+import { listTopicLifetimes, type RecordedTopic } from '../recording/topic-lifetimes.ts';
+import { createLogScanner } from '../sources/capture/export-source.ts';
 import type { Source } from '../sources/source.ts';
-import { createLogScanner } from './export-source.ts';
-import { listTopicLifetimes, type RecordedTopic } from './topic-lifetimes.ts';
 
 /** Caches what the internal topics mention. The history records every later topic, so an entry is valid until its first position changes. */
 const MENTIONS = new WeakMap<History, { readonly first: number; readonly mentions: TopicMentions }>();

@@ -7,7 +7,7 @@ import { previewTogether } from '#core/inspect/record-views.ts';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
-import type { LogSource } from '../sources/logs/log-source.ts';
+import type { LogSource } from '../cluster/logs/log-source.ts';
 
 type RecordRange = Pick<SnapshotSelection, 'fromMs' | 'toMs'> & { readonly recordsMax: number };
 

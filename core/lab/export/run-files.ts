@@ -13,10 +13,10 @@ import { crc32c } from '#core/protocol/records/checksum.ts';
 import { describeArchive } from '#core/snapshot/archive/read-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { readPrefix, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import { listDrafts, type RunText, setTitle } from '../notes/drafts.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import { StateStore } from '../state-store.ts';
-import { listDrafts, type RunText, setTitle } from './drafts.ts';
-import type { SnapshotPlatform } from './export-source.ts';
+import type { SnapshotPlatform } from '../sources/capture/export-source.ts';
+import { StateStore } from '../storage/state-store.ts';
 import type { SnapshotServiceContext } from './snapshot-service.ts';
 
 /** Version 0.6.0 appended a demo's ending, and renamed a corrupt file. */

@@ -7,21 +7,21 @@ import type { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { KeptWorkNotice, SavedRunNotice, SavedRunsView } from '#core/lab-api/views/snapshot-views.ts';
 import { hasText } from '#core/lab-api/views/story-views.ts';
+import { getTitleKey, setTitle } from '../notes/drafts.ts';
 import type { SearchService } from '../runs/verify/search-service.ts';
 import { trackExternalTopics } from '../sandbox/created-topics.ts';
 import { listOversizedTopics } from '../sandbox/disk-limits.ts';
 import { restoreClients } from '../sandbox/saved-clients.ts';
 import { listTopicVersions } from '../sandbox/topic-versions.ts';
-import { StateStore } from '../state-store.ts';
+import type { SnapshotPlatform } from '../sources/capture/export-source.ts';
+import { StateStore } from '../storage/state-store.ts';
 import { getHeadlines, listMoments } from '../views/moments/list-moments.ts';
 import { BackgroundSaver } from './background-saver.ts';
 import { completeRun } from './complete-run.ts';
 import { CurrentRun, type SavingLab } from './current-run.ts';
-import { getTitleKey, setTitle } from './drafts.ts';
-import type { SnapshotPlatform } from './export-source.ts';
 import {
   NAME_SAMPLE,
   RunFiles,

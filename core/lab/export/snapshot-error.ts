@@ -4,7 +4,7 @@ import { NewerRevisionError } from '#core/base/stored-format.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';

@@ -6,8 +6,8 @@ import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import type { ExperimentView } from '#core/lab-api/experiment/experiment.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { findStepRecipe, nameRun } from '#core/lab-api/run-name.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
 import type {
   ExportedFileView,
@@ -47,17 +47,17 @@ import {
   type ResolvedSelection,
   resolveSelection,
 } from '#core/snapshot/source/resolve-selection.ts';
-import type { Installation } from '../installation.ts';
+import type { LogSourceRegistry } from '../backends/files/log-source-registry.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
+import type { ExportSource, SnapshotPlatform } from '../sources/capture/export-source.ts';
+import { findRunScope } from '../sources/capture/run-scope.ts';
+import type { Installation } from '../storage/installation.ts';
 import { ArchiveOpener } from './archive-opener.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
-import type { ExportSource, SnapshotPlatform } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { withPrivateSnapshot } from './private-snapshot.ts';
 import { readSourceTopics } from './read-source-topics.ts';
-import { findRunScope } from './run-scope.ts';
 import { toSnapshotError } from './snapshot-error.ts';
 import { type ReplayContents, writeReplay } from './write-replay.ts';
 

@@ -2,9 +2,9 @@ import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import type { LogSourceRegistry } from '../backends/files/log-source-registry.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
-import { readOtherState } from '../state-store.ts';
+import { readOtherState } from '../storage/state-store.ts';
 import type { SavedRuns } from './saved-runs.ts';
 
 type TickedLab = Pick<LabContext, 'cluster' | 'copy' | 'state' | 'workspaces'> & {

@@ -13,7 +13,7 @@ import type { Story, StoryStep } from '#core/lab-api/views/story-views.ts';
 import { isUserTopic } from '#core/protocol/internal-topics.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import type { ResolvedSelection } from '#core/snapshot/source/resolve-selection.ts';
-import type { LogSource } from '../sources/logs/log-source.ts';
+import type { LogSource } from '../cluster/logs/log-source.ts';
 import type { Source } from '../sources/source.ts';
 import { readMotion } from '../views/story/read-motion.ts';
 import { readScene } from '../views/story/read-scene.ts';

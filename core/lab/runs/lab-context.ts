@@ -1,16 +1,11 @@
-import type { Platform } from '#core/base/platform.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
 import type { Experiment } from '#core/lab-api/experiment/experiment.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionedRecord } from '../clients/lab-clients.ts';
-import type { ProcessManager } from '../clients/producers/process-manager.ts';
-import type { Rerun } from '../experiment/rerun.ts';
-import type { ObservedLab } from '../sources/lab-state.ts';
-import type { Recording } from '../sources/recording.ts';
-import type { StateReporter } from '../sources/state-reporter.ts';
-import type { StateStore } from '../state-store.ts';
+import type { Rerun } from '../result/rerun.ts';
+import type { SandboxLab } from '../sandbox/sandbox-lab.ts';
 import type { LaneViews } from '../views/lane-views.ts';
 
 /** The cluster of a temporary lab. */
@@ -35,20 +30,14 @@ export interface TemporaryLab {
 }
 
 /** The parts of `Lab` that the demo, lessons and scenarios use. */
-export interface LabContext extends ObservedLab, Recording {
-  readonly platform: Platform;
-  /** Epoch ms. */
-  readonly startedAtMs: number;
+export interface LabContext extends SandboxLab {
   readonly isStopped: boolean;
   readonly journal: Journal;
-  readonly processes: ProcessManager;
   /** What the user has done in the sandbox since the launch or the last reset. */
   readonly recorder: { read(): Experiment };
   /** Set if the lab plays an experiment. */
   readonly rerun: Rerun | undefined;
-  readonly state: StateStore;
   readonly lanes: LaneViews;
-  readonly stateReporter: StateReporter;
   /** Starts another lab with a cluster of its own. */
   readonly startTemporaryLab: (options: TemporaryLabOptions) => Promise<TemporaryLab>;
   /** @throws {LabError} READ_ONLY on a remote cluster, unless the user has enabled writing. */

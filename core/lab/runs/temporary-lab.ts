@@ -1,4 +1,5 @@
 import type { ProcessLauncher } from '../clients/producers/launcher.ts';
+import type { TemporaryDirectory } from '../storage/temporary-directory.ts';
 import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
 
 /**
@@ -12,13 +13,6 @@ export const CLUSTER_CONFIG = {
   'offsets.topic.num.partitions': '1',
   'transaction.state.log.num.partitions': '1',
 };
-
-/** An empty directory for the data of a temporary lab. */
-export interface TemporaryDirectory {
-  readonly path: string;
-  /** Deletes the directory and its contents. Idempotent. */
-  remove(): void;
-}
 
 /** The options in which a temporary lab differs from the user's. */
 interface LabOverrides extends TemporaryLabOptions {

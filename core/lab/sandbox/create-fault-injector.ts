@@ -1,13 +1,13 @@
 import { FaultInjector, type FaultInjectorOptions } from '#core/faults/fault-injector.ts';
-import type { LabContext } from '../runs/lab-context.ts';
-import { createTopicResolver, requireCapability } from '../sources/cluster.ts';
+import { createTopicResolver, requireCapability } from '../cluster/cluster.ts';
+import type { SandboxLab } from './sandbox-lab.ts';
 
 /**
  * Creates a fault injector for the lab's cluster. The sandbox and each scenario run have their own.
  * Adding a rule requires the `faults` capability.
  */
 export function createFaultInjector(
-  { cluster, bus, frames }: Pick<LabContext, 'cluster' | 'bus' | 'frames'>,
+  { cluster, bus, frames }: Pick<SandboxLab, 'cluster' | 'bus' | 'frames'>,
   isExempt?: FaultInjectorOptions['isExempt'],
   isTarget?: FaultInjectorOptions['isTarget'],
 ): FaultInjector {

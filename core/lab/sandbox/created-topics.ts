@@ -9,8 +9,8 @@ import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
 import { TxnOffsetCommit } from '#core/protocol/messages/28-txn-offset-commit.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';
-import type { LabContext } from '../runs/lab-context.ts';
-import type { StateStore } from '../state-store.ts';
+import type { StateStore } from '../storage/state-store.ts';
+import type { SandboxLab } from './sandbox-lab.ts';
 
 const STATE_KEY = 'sandboxTopicIds';
 const EXTERNAL_KEY = 'externalTopicIds';
@@ -18,13 +18,13 @@ const EXTERNAL_KEY = 'externalTopicIds';
 const TOPICS_MAX = 1_000;
 
 /** Records a topic that the sandbox has just created. Ignores disk errors. */
-export function rememberCreatedTopic({ state, cluster }: LabContext, topic: string): void {
+export function rememberCreatedTopic({ state, cluster }: SandboxLab, topic: string): void {
   const id = cluster.metadata.topic(topic)?.id;
   if (id !== undefined) state.tryWrite(STATE_KEY, [...readTopicIds(state), id].slice(-TOPICS_MAX));
 }
 
 /** Returns the names of the existing topics that the sandbox created. */
-export function listCreatedTopics({ state, cluster }: LabContext): readonly string[] {
+export function listCreatedTopics({ state, cluster }: SandboxLab): readonly string[] {
   const ids = new Set(readTopicIds(state));
   return cluster.metadata.topics().flatMap(({ id, name }) => (ids.has(id) ? name : []));
 }
@@ -34,7 +34,7 @@ export function listCreatedTopics({ state, cluster }: LabContext): readonly stri
  * closed, a topic joins the set before the broker handles such a request.
  */
 export function trackExternalTopics(
-  { cluster, workspaces }: LabContext,
+  { cluster, workspaces }: SandboxLab,
   state: StateStore,
   scope: Scope,
 ): ReadonlySet<string> {

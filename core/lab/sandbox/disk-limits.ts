@@ -1,7 +1,7 @@
 /** The settings that limit the lab's logs: by size, which auto mode needs, and not by age. */
 import type { SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
-import type { LabContext } from '../runs/lab-context.ts';
+import type { SandboxLab } from './sandbox-lab.ts';
 
 const MIB = 1024 * 1024;
 /** Retention and compaction work on whole inactive segments, so segments must be small. */
@@ -29,7 +29,7 @@ const PARTITION_BYTES = 32 * 1024;
  * @param unchanged The topics that this visit did not change, unless they are about to be deleted.
  */
 export function listOversizedTopics(
-  { history: { cluster }, stateReporter }: LabContext,
+  { history: { cluster }, stateReporter }: SandboxLab,
   run: SavedRunKind,
   unchanged: ReadonlySet<string> = new Set(),
 ): readonly string[] {

@@ -1,9 +1,7 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { RemovalView } from '#core/lab-api/views/lab-views.ts';
-import type { LabContext } from '../runs/lab-context.ts';
-
-type ObservedLab = Pick<LabContext, 'bus' | 'cluster' | 'history' | 'workspaces'>;
+import type { ObservedLab } from '../recording/lab-state.ts';
 
 /**
  * Lists the sandbox's data that the brokers have removed since the lab started, without an action in the window. A moment would not do:

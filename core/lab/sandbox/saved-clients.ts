@@ -5,8 +5,8 @@ import { PROCESS_LABEL } from '#core/lab-api/process-id.ts';
 import { listPosition, RECENT_LISTS_MAX, recentList } from '#core/lab-api/records/list-setting.ts';
 import { NUMBERED_IDS_MAX } from '../clients/producers/record-numbers.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
-import type { LabContext } from '../runs/lab-context.ts';
-import { StateStore } from '../state-store.ts';
+import { StateStore } from '../storage/state-store.ts';
+import type { SandboxLab } from './sandbox-lab.ts';
 
 const FILE_NAME = 'fencepost-clients';
 const STATE_KEY = 'clients';
@@ -48,7 +48,7 @@ const NUMBERS_DELAY_MS = 2_000;
  * @param directory The directory of the cluster whose topics the clients use.
  */
 export function restoreClients(
-  { platform, bus, processes }: LabContext,
+  { platform, bus, processes }: SandboxLab,
   directory: string,
 ): { readonly isComplete: boolean; readonly stop: Cancel } {
   const state = new StateStore(platform.disk, directory, FILE_NAME);

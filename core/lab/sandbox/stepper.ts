@@ -19,13 +19,13 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import { collectResponseErrors } from '#core/protocol/client-connection.ts';
 import { WRITE_APIS } from '#core/protocol/fault-rule.ts';
 import type { Exchange } from '#core/protocol/interceptor.ts';
-import type { LabContext } from '../runs/lab-context.ts';
-import { requireCapability } from '../sources/cluster.ts';
+import { requireCapability } from '../cluster/cluster.ts';
+import type { ObservedLab } from '../recording/lab-state.ts';
 
 /** The events at which a producer can begin or cease to wait. */
 const WAIT_EVENTS = /^(fault|txn|connection)\.|^producer\.requestFailed$|^frame\.exchanged$/;
 
-type SteppedLab = Pick<LabContext, 'bus' | 'cluster' | 'history' | 'processes'> & {
+type SteppedLab = Pick<ObservedLab, 'bus' | 'cluster' | 'history' | 'processes'> & {
   readonly faults: FaultInjector;
 };
 

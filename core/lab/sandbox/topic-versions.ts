@@ -1,10 +1,10 @@
-import type { LabContext } from '../runs/lab-context.ts';
+import type { SandboxLab } from './sandbox-lab.ts';
 
 /**
  * Returns the user topics that a reset would delete, also while the brokers are down. A topic's `version` changes when it is recreated,
  * written to or has an offset committed.
  */
-export function listTopicVersions({ history: { cluster }, stateReporter }: LabContext) {
+export function listTopicVersions({ history: { cluster }, stateReporter }: SandboxLab) {
   stateReporter.catchUp();
   const commits = cluster.groups
     .values()

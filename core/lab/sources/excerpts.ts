@@ -4,9 +4,9 @@ import { estimateBytes } from '#core/events/journal.ts';
 import { createBaseline } from '#core/history/baseline.ts';
 import { History } from '#core/history/history.ts';
 import { countBy, type Seq } from '#core/history/timeline.ts';
+import { EXCERPTS_MAX, type Recording, type RecordingExcerpt } from '../recording/recording.ts';
 import { classifyMoment, listMoments } from '../views/moments/list-moments.ts';
 import { rankIncidents } from '../views/story/choose-moments.ts';
-import { EXCERPTS_MAX, type Recording, type RecordingExcerpt } from './recording.ts';
 
 /** The number of events that are kept before and after a fault: about two transactions. */
 const MARGIN_EVENTS = 60;

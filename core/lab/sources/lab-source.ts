@@ -12,23 +12,23 @@ import {
 } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
-import { addUnusedLists } from '../experiment/unused-edits.ts';
-import { captureHistory } from '../export/capture-history.ts';
-import { listDrafts, listPositionNotes, listTitledRecipes } from '../export/drafts.ts';
-import { createLogScanner, type ExportSource } from '../export/export-source.ts';
-import { createRemoteExport } from '../export/remote-export.ts';
-import { findRunScope, type RunScope } from '../export/run-scope.ts';
-import { createTransactionReader } from '../export/transaction-reader.ts';
+import { requireCapability } from '../cluster/cluster.ts';
+import { listDrafts, listPositionNotes, listTitledRecipes } from '../notes/drafts.ts';
+import { addUnusedLists } from '../recorder/unused-edits.ts';
+import { toLogSource } from '../recording/cluster-source.ts';
+import { createPresentState } from '../recording/lab-state.ts';
+import { createPastState, type RecordedCluster } from '../recording/past-state.ts';
+import { listHistories, seekRecording } from '../recording/recording.ts';
+import { appendResultStep } from '../result/result-step.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { createDemoRunFinder } from '../views/story/noted-moment.ts';
 import { projectStory } from '../views/story/project-story.ts';
-import { appendResultStep } from '../views/story/result-step.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
-import { requireCapability } from './cluster.ts';
-import { createPresentState } from './lab-state.ts';
-import { toLogSource } from './logs/cluster-source.ts';
-import { createPastState, type RecordedCluster } from './past-state.ts';
-import { listHistories, seekRecording } from './recording.ts';
+import { captureHistory } from './capture/capture-history.ts';
+import { createLogScanner, type ExportSource } from './capture/export-source.ts';
+import { createRemoteExport } from './capture/remote-export.ts';
+import { findRunScope, type RunScope } from './capture/run-scope.ts';
+import { createTransactionReader } from './capture/transaction-reader.ts';
 import type { Source, StoryRequest } from './source.ts';
 
 /** The run that narrates a lab's cluster: the demo or a lesson. */

@@ -3,19 +3,19 @@ import type { History } from '#core/history/history.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { withSentCounts } from '#core/lab-api/experiment/experiment-clients.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { listDrawnTopics } from '#core/lab-api/run-name.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { isStepWithin, selectSteps } from '#core/lab-api/views/story-views.ts';
-import { createOpenedExport } from '../export/opened-export.ts';
+import type { DirectoryLogSource } from '../backends/files/directory-log-source.ts';
+import { withUserErrors } from '../backends/files/log-source-registry.ts';
+import { toLogSource } from '../recording/cluster-source.ts';
+import { createPastState, type RecordedCluster } from '../recording/past-state.ts';
+import { listHistories, listRecordedEvents, type Recording, seekRecording } from '../recording/recording.ts';
+import { appendResultStep } from '../result/result-step.ts';
 import { LaneViews } from '../views/lane-views.ts';
 import { projectStory } from '../views/story/project-story.ts';
-import { appendResultStep } from '../views/story/result-step.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
-import type { DirectoryLogSource } from './files/directory-log-source.ts';
-import { withUserErrors } from './files/log-source-registry.ts';
-import { toLogSource } from './logs/cluster-source.ts';
-import { createPastState, type RecordedCluster } from './past-state.ts';
-import { listHistories, listRecordedEvents, type Recording, seekRecording } from './recording.ts';
+import { createOpenedExport } from './capture/opened-export.ts';
 import type { Source } from './source.ts';
 
 /** Assumed for a log snapshot whose events do not state the level. */

@@ -4,20 +4,17 @@ import type { TransactionRecordView } from '#core/inspect/views/record-views.ts'
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { Experiment, MissingReason } from '#core/lab-api/experiment/experiment.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { ListSetting } from '#core/lab-api/records/list-setting.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import type { Note, Story, StorySubject } from '#core/lab-api/views/story-views.ts';
-import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import type { LaneViews } from '../views/lane-views.ts';
+import type { DrawnSource } from '../views/drawn-source.ts';
 import type { StepTopicFilter } from '../views/story/project-story.ts';
-import type { Cluster } from './cluster.ts';
-import type { LabState } from './lab-state.ts';
-import type { LogSource } from './logs/log-source.ts';
-import type { Recording } from './recording.ts';
+import type { ExportSource, SnapshotPlatform } from './capture/export-source.ts';
 
 /** The part of a source that `Source.readStory` narrates. */
 export interface StoryRequest {
@@ -40,32 +37,21 @@ export type SourceExperiment =
  * Anything that the window can show: the lab's cluster, a lesson's cluster, a remote cluster, or an opened directory or log snapshot.
  * Every source has logs; the optional members are capabilities.
  */
-export interface Source {
-  /** The position at which it is read. */
-  readonly at: Seq;
+export interface Source extends DrawnSource {
   /** The sequence number of its latest event, or 0 if it has only logs. */
   readonly lastSeq: Seq;
-  readonly logs: LogSource;
   /** The cluster itself, in the present, for what only a broker can answer. */
   readonly cluster?: Cluster;
   /** The time at which `cluster` stopped for good, if it has. */
   readonly stoppedAtMs?: number | undefined;
   /** The lab that runs on `cluster`, with its processes. */
   readonly lab?: LabContext;
-  /** The state of `lab`, or of the lab that a log snapshot recorded, at the position. */
-  readonly state?: LabState;
-  /** Draws the partitions of `state`. */
-  readonly lanes?: LaneViews;
   /** The keys of the topics that had been deleted when a log snapshot was written. Its events may not show that. */
   readonly deletedTopics?: readonly string[] | undefined;
-  /** True for a lesson's run, live or reopened. */
-  readonly isLesson?: boolean;
   /** Returns a story, or null if there are only logs. */
   readStory(task: Task, request?: StoryRequest): Promise<Story | null>;
   /** Returns what the user did in the sandbox. A source without this has no experiment. */
   readExperiment?(task: Task): Promise<SourceExperiment>;
-  /** Returns the recorded events and requests, or null if there are only logs. */
-  readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */
   readTransactionRecords(transactionalId: string, task: Task): Promise<readonly TransactionRecordView[]>;
   /** Returns the data from which a log snapshot is written. Only the lab's own cluster has several runs. */

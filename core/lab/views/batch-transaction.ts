@@ -12,7 +12,7 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import type { LogSource } from '../sources/logs/log-source.ts';
+import type { LogSource } from '../cluster/logs/log-source.ts';
 import { decodeTransactionLog } from './transaction-records.ts';
 
 /** The most bytes that one pass over the partition reads. */

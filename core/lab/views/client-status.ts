@@ -1,7 +1,7 @@
 /** Compares a client's epoch with the current epoch of its ID, and derives the status on its card. */
 import type { Process } from '#core/history/handlers/processes.ts';
 import type { ClientStatus, HeldEpoch } from '#core/lab-api/views/client-views.ts';
-import type { LabState } from '../sources/lab-state.ts';
+import type { LabState } from '../recording/lab-state.ts';
 
 const FENCING_EXCEPTIONS = ['ProducerFencedException', 'InvalidProducerEpochException'];
 

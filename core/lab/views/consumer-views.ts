@@ -5,8 +5,8 @@ import type { ConsumptionView, LaneMemberView, PartitionProgress } from '#core/l
 import type { GroupPartitionView, GroupView } from '#core/lab-api/views/group-views.ts';
 import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
 import { ISOLATION_LEVELS } from '../clients/consumers/lab-consumer.ts';
-import type { ClusterPartition } from '../sources/cluster.ts';
-import type { LabState } from '../sources/lab-state.ts';
+import type { ClusterPartition } from '../cluster/cluster.ts';
+import type { LabState } from '../recording/lab-state.ts';
 
 /** Consumer rows per lane. The Groups area lists all of them. */
 const LANE_MEMBERS_MAX = 8;

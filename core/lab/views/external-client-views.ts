@@ -1,6 +1,6 @@
 import type { ExternalClient } from '#core/history/handlers/external-clients.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
-import type { LabState } from '../sources/lab-state.ts';
+import type { LabState } from '../recording/lab-state.ts';
 import { compareEpoch } from './client-status.ts';
 
 /** Returns the clients outside the lab, in order of appearance. An application's consumer is part of its producer's entry. */

@@ -6,8 +6,8 @@ import { findStart } from '#core/inspect/pages/transaction-outcome.ts';
 import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
-import type { ClusterPartition } from '../sources/cluster.ts';
-import type { LabState } from '../sources/lab-state.ts';
+import type { ClusterPartition } from '../cluster/cluster.ts';
+import type { LabState } from '../recording/lab-state.ts';
 import { listLaneConsumers } from './consumer-views.ts';
 import { toRejectedWriteView } from './write-views.ts';
 

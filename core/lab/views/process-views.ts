@@ -2,7 +2,7 @@
 import { unreachable } from '#core/base/assert.ts';
 import { listOutput, listOutputTopics, type Process } from '#core/history/handlers/processes.ts';
 import type { ProcessState, ProcessView } from '#core/lab-api/views/lab-views.ts';
-import type { LabState } from '../sources/lab-state.ts';
+import type { LabState } from '../recording/lab-state.ts';
 import { compareEpoch, findProcessStatus } from './client-status.ts';
 import { toConsumptionView } from './consumer-views.ts';
 import { findLastMarker } from './transaction-views.ts';

@@ -2,10 +2,10 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import { listUsedTopics } from '#core/history/handlers/processes.ts';
 import { previewTogether } from '#core/inspect/record-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
-import type { ClusterPartition } from '../sources/cluster.ts';
-import type { LabState } from '../sources/lab-state.ts';
-import type { Source } from '../sources/source.ts';
+import type { ClusterPartition } from '../cluster/cluster.ts';
+import type { LabState } from '../recording/lab-state.ts';
 import { listLaneMembers } from './consumer-views.ts';
+import type { DrawnSource } from './drawn-source.ts';
 import { listDuplicates, listRepeatedContents, listWrongCommits } from './write-views.ts';
 
 /** The most lanes in a figure. */
@@ -60,7 +60,7 @@ export function chooseReadTopics(
 
 /** Returns the lanes of a source at its position; none if it has only logs. */
 export async function listLanes(
-  { state, lanes, isLesson }: Source,
+  { state, lanes, isLesson }: DrawnSource,
   { topics, partition, partitions, recordsMax, lanesMax, readTopics }: LaneQuery,
 ): Promise<LaneView[]> {
   if (state === undefined || lanes === undefined) return [];

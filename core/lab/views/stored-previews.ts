@@ -3,8 +3,8 @@ import { isSamePartition, partitionName, type TopicPartition } from '#core/base/
 import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
 import { LANE_RECORDS } from '#core/lab-api/views/lab-views.ts';
-import type { LabState } from '../sources/lab-state.ts';
-import type { Source } from '../sources/source.ts';
+import type { LabState } from '../recording/lab-state.ts';
+import type { DrawnSource } from './drawn-source.ts';
 import { LANES_MAX, listLanes } from './source-lanes.ts';
 import { listTruncations } from './write-views.ts';
 
@@ -16,7 +16,7 @@ type Position = TopicPartition & { readonly offset: number };
  */
 export async function takeStoredPreviews<View>(
   view: View,
-  getSource: () => Promise<Source>,
+  getSource: () => Promise<DrawnSource>,
   recordsMax = LANE_RECORDS,
 ): Promise<View> {
   const cut = new Set<RecordPreview>();

@@ -6,8 +6,8 @@ import type { TransactionRecordView } from '#core/inspect/views/record-views.ts'
 import { STATE_RECORDS_MAX } from '#core/lab-api/views/lab-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { Cluster, ClusterMetadata } from '../sources/cluster.ts';
-import type { ClusterLogs } from '../sources/logs/log-source.ts';
+import type { Cluster, ClusterMetadata } from '../cluster/cluster.ts';
+import type { ClusterLogs } from '../cluster/logs/log-source.ts';
 
 /** How much of a remote partition one search downloads. Without a working log cleaner, it can hold many gigabytes. */
 const DOWNLOAD_BYTES_MAX = 64 * 1024 * 1024;

@@ -12,7 +12,7 @@ import {
   type ListRecord,
   listRecord,
 } from '#core/lab-api/records/record-list.ts';
-import { recordMessage } from '#core/lab-api/records/record-messages.ts';
+import { recordMessage } from '#core/lab-api/texts/record-messages.ts';
 import { readPrefix } from '../source/log-snapshot.ts';
 import { readLines, tryParseJson } from './text-entry.ts';
 

@@ -2,8 +2,8 @@
 import * as v from 'valibot';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { formatRecordName } from '#core/format/record-content.ts';
-import { createTextFormatter } from '#core/lab-api/experiment/experiment-text.ts';
 import { RESULT_LIMITS, type ResultRow } from '#core/lab-api/experiment/result-figure.ts';
+import { createTextFormatter } from '#core/lab-api/texts/experiment/experiment-text.ts';
 
 const KINDS = ['lost', 'endedLate', 'repeated'] as const;
 const TITLES = [

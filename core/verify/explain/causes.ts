@@ -3,7 +3,7 @@ import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import { getFate } from '#core/history/batch.ts';
 import type { Attempt, Request } from '#core/history/entities.ts';
 import { PRESENT } from '#core/history/timeline.ts';
-import type { Cause } from '#core/lab-api/violation-messages.ts';
+import type { Cause } from '#core/lab-api/texts/violation-messages.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { WRITE_APIS } from '../fault-points.ts';
 import { FENCING_ERRORS } from '../trial/traffic.ts';

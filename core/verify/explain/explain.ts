@@ -2,13 +2,13 @@
 import type { Message } from '#core/base/message.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { type Cause, describeFix, violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import type {
   Anomaly,
   ApplicationLine,
   Explanation,
   RecordLocation,
 } from '#core/lab-api/views/verify-views.ts';
-import { type Cause, describeFix, violationMessage } from '#core/lab-api/violation-messages.ts';
 import type { Baseline } from '../baseline.ts';
 import { isRow } from '../observation.ts';
 import type { Finding } from '../trial/evidence.ts';

@@ -3,7 +3,7 @@
 import { sleep } from '#core/base/clock.ts';
 import { MessageError } from '#core/base/message.ts';
 import { isSettled } from '#core/history/handlers/rebalances.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import { START_TIMEOUT_MS } from '../trial/ends.ts';
 import type { Instance } from '../trial/instance.ts';
 import type { Trial } from '../trial/trial.ts';

@@ -1,7 +1,7 @@
 /** Runs the application without faults, to learn its output, its requests and its pace. */
 import { sleep } from '#core/base/clock.ts';
 import { type Message, MessageError } from '#core/base/message.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import type { FaultPoint } from '#core/lab-api/views/verify-views.ts';
 import type { Observation, OutputRecord } from '../observation.ts';
 import { findInputIds, getLastStep } from '../workload.ts';

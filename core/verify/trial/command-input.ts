@@ -1,7 +1,7 @@
 import type { Message } from '#core/base/message.ts';
 import type { Mutable } from '#core/base/mutable.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import type { SubmittedInput } from '../observation.ts';
 import { formatInputId, getLastStep, toInputUuid, type Workload } from '../workload.ts';
 import type { TrialInput } from './ends.ts';

@@ -1,6 +1,6 @@
 import { type Message, MessageError } from '#core/base/message.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import { type OutputRecord, ROWS } from '../observation.ts';
 import { findInputIds } from '../workload.ts';
 import type { TrialInput, TrialOutput } from './ends.ts';

@@ -3,7 +3,7 @@ import { MessageError } from '#core/base/message.ts';
 import type { Listener, Network, NetworkSocket } from '#core/base/network.ts';
 import { withTimeoutSignal } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 
 const CONNECT_TIMEOUT_MS = 10_000;
 /** Slows down an application that reconnects in a busy loop, which would use up the machine's ports. */

@@ -1,6 +1,6 @@
 import { MessageError } from '#core/base/message.ts';
 import type { DeliveryFinding } from '#core/checks/check-delivery.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import type { Guarantee } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from '../baseline.ts';
 import type { OutputRecord } from '../observation.ts';

@@ -1,6 +1,6 @@
 import { type Message, MessageError } from '#core/base/message.ts';
 import { isForbidden } from '#core/checks/check-delivery.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import { ANOMALIES, type Schedule } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from '../baseline.ts';
 import { invitesLateDuplicate } from '../faults/fault-table.ts';

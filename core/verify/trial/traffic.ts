@@ -8,8 +8,8 @@ import {
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import { SEED_CLIENT_ID } from '#core/lab/clients/lab-clients.ts';
+import { createTopicResolver, requireCapability } from '#core/lab/cluster/cluster.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { createTopicResolver, requireCapability } from '#core/lab/sources/cluster.ts';
 import type { FaultPoint, RecordLocation } from '#core/lab-api/views/verify-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';

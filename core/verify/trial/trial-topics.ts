@@ -1,9 +1,9 @@
 import { MessageError } from '#core/base/message.ts';
 import { isSamePartition } from '#core/base/topic-partition.ts';
 import { readStoredRecords, type StoredRecord } from '#core/checks/stored-records.ts';
+import { type Cluster, type ClusterPartition, requireCapability } from '#core/lab/cluster/cluster.ts';
 import { assignReplicas } from '#core/lab/runs/temporary-lab.ts';
-import { type Cluster, type ClusterPartition, requireCapability } from '#core/lab/sources/cluster.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import type { GroupPartitionView } from '#core/lab-api/views/group-views.ts';
 import type { RecordLocation } from '#core/lab-api/views/verify-views.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';

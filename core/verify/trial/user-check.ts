@@ -1,7 +1,7 @@
 import { MessageError } from '#core/base/message.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
 import { LINE_CHARACTERS_MAX } from '#core/lab/clients/producers/launcher.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import type { RecordLocation } from '#core/lab-api/views/verify-views.ts';
 import { toInputUuid } from '../workload.ts';
 import type { Trial } from './trial.ts';

@@ -2,7 +2,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import { type Message, MessageError } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { LINE_CHARACTERS_MAX } from '#core/lab/clients/producers/launcher.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import { COMMAND_OUTPUT_LIMITS, type Placeholders, SetupError, type VerifyHost } from '../verify-host.ts';
 
 /** The options whose value is a shell command. A log snapshot stores which of them were given, but never a command. */

@@ -3,7 +3,7 @@ import type { TaskControl } from '#core/base/task.ts';
 import { changesCluster, LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { LabFailure, LabView, SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import { loadView, reloadPage, saveView } from '../saved-view.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A game's sequence diagram, its output and the result of the checks, with a slider over its moves. */
   import type { Snippet } from 'svelte';
-  import { toAnomalyMessage } from '#core/lab-api/challenge-text.ts';
+  import { toAnomalyMessage } from '#core/lab-api/texts/challenge-text.ts';
   import type { GameView } from '#core/lab-api/views/challenge-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';

@@ -1,4 +1,4 @@
-import { CHALLENGE_TEXT } from '#core/lab-api/challenge-text.ts';
+import { CHALLENGE_TEXT } from '#core/lab-api/texts/challenge-text.ts';
 
 /** English text for challenges. */
 export const challengeEn = {

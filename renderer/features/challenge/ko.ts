@@ -1,4 +1,4 @@
-import { CHALLENGE_TEXT } from '#core/lab-api/challenge-text.ts';
+import { CHALLENGE_TEXT } from '#core/lab-api/texts/challenge-text.ts';
 import type { challengeEn } from './en.ts';
 
 /** Korean text for challenges. */

@@ -1,4 +1,4 @@
-import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
+import { DEMO_TEXT } from '#core/lab-api/texts/demo-text.ts';
 
 /** English text for the fencing demo. */
 export const demoEn = {

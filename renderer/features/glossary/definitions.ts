@@ -1,6 +1,6 @@
 /** Builds the glossary from the terms, Kafka's settings, errors, APIs and states, and searches it. */
 import { parseErrorText } from '#core/doctor/errors/parse-error-text.ts';
-import { describeWithHint, diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { describeWithHint, diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import type { ReferenceView, SettingView } from '#core/lab-api/views/config-views.ts';
 import { CLIENT_ERROR_IDS } from '#core/lab-api/views/diagnosis-views.ts';
 import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';

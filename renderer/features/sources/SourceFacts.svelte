@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The state of the selected source in the title bar, with the write switch of a remote cluster. */
 
-  import { describeMissing } from '#core/lab-api/experiment/describe-steps.ts';
+  import { describeMissing } from '#core/lab-api/texts/experiment/describe-steps.ts';
   import type { LabView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatByteProgress, formatDateTime } from '../../i18n/format-units.ts';

@@ -1,5 +1,5 @@
+import { describeSchedule } from '#core/lab-api/texts/verify-messages.ts';
 import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
-import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import type { FaultPlace, SearchFault, TrialView } from '#core/lab-api/views/verify-views.ts';
 import type { Translate, Translator } from '../../i18n/use-text.svelte.ts';
 import type { GridTrial } from './trial-grid.ts';

@@ -1,5 +1,5 @@
 import type { Translation } from '#core/base/message.ts';
-import type { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import type { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 
 /** The Korean text of the Doctor's findings. */
 export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {

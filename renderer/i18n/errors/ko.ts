@@ -1,9 +1,9 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
-import { abortMessagesKo } from '#core/lab/transactions/abort-messages.ts';
-import { compareMessagesKo } from '#core/lab-api/compare/compare-messages.ts';
-import { recordMessagesKo } from '#core/lab-api/records/record-messages.ts';
-import { verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
-import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
+import { abortMessagesKo } from '#core/lab/cluster/transactions/abort-messages.ts';
+import { compareMessagesKo } from '#core/lab-api/texts/compare/compare-messages.ts';
+import { recordMessagesKo } from '#core/lab-api/texts/record-messages.ts';
+import { verifyMessagesKo } from '#core/lab-api/texts/verify-messages.ts';
+import { violationMessagesKo } from '#core/lab-api/texts/violation-messages.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
 import { connectionMessagesKo } from './connection-ko.ts';
 import { corruptionMessagesKo } from './corruption-ko.ts';

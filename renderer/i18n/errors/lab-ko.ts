@@ -1,5 +1,5 @@
 import type { Translation } from '#core/base/message.ts';
-import type { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 
 /** Korean templates for `labMessage`. */
 export const labMessagesKo: Translation<typeof labMessage> = {

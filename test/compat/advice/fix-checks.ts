@@ -1,5 +1,5 @@
 /** Checks the fixes that `verify` prints, except those that a lesson's code or an example project already follows. */
-import type { violationMessage } from '#core/lab-api/violation-messages.ts';
+import type { violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import { type AdviceCheck, findHarm, type Harm } from './advice-check.ts';
 import { Billing, type Library, ORDERS, TARGET } from './fixes/billing.ts';
 import {

@@ -2,7 +2,7 @@
 
 import { expect, vi } from 'vitest';
 import type { Lab } from '#core/lab/lab.ts';
-import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
+import { DEMO_TEXT } from '#core/lab-api/texts/demo-text.ts';
 import {
   chooseAction,
   type DemoPath,

@@ -1,8 +1,8 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Broker } from '#core/broker/broker.ts';
+import { EmbeddedCluster } from '#core/lab/backends/embedded/embedded-cluster.ts';
+import type { ClusterPartition } from '#core/lab/cluster/cluster.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import type { ClusterPartition } from '#core/lab/sources/cluster.ts';
-import { EmbeddedCluster } from '#core/lab/sources/embedded/embedded-cluster.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 
 /** Returns a lab's current broker, for checks that must not go through `Cluster`. */

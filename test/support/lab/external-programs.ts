@@ -3,7 +3,7 @@ import type { NetworkSocket } from '#core/base/network.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { identifyClients } from '#core/lab/clients/identify-clients.ts';
+import { identifyClients } from '#core/lab/clients/external/identify-clients.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
+import { RemoteCluster } from '#core/lab/backends/remote/remote-cluster.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { PASS } from '#core/protocol/interceptor.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';

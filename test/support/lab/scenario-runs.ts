@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { type Scenario, usesKip890 } from '#core/lab/runs/scenarios/scenario.ts';
-import { formatCheck, judgeClaim, judgeMisconception } from '#core/lab-api/claim-messages.ts';
+import { formatCheck, judgeClaim, judgeMisconception } from '#core/lab-api/texts/claim-messages.ts';
 import type { ClaimId, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 
 /** Every variant of every scenario, with a test title. */

@@ -1,5 +1,5 @@
+import { violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import type { ViolationView } from '#core/lab-api/views/verify-views.ts';
-import { violationMessage } from '#core/lab-api/violation-messages.ts';
 
 /** A duplicate row, with its cause and fix. */
 export const VIOLATION: ViolationView = {

@@ -1,6 +1,6 @@
-import { skipToTransactionTimeout } from '#core/lab/clients/skip-time.ts';
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
+import { skipToTransactionTimeout } from '#core/lab/sandbox/skip-time.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
 import { findException, sendInvoices, startBilling } from '../../steps/billing-loop.ts';
 import { addOrders } from '../../steps/consumer-program.ts';

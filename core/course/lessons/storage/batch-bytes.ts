@@ -1,6 +1,6 @@
+import { requireCapability } from '#core/lab/cluster/cluster.ts';
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { runTransaction, send } from '#core/lab/runs/producer-actions.ts';
-import { requireCapability } from '#core/lab/sources/cluster.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
 import { LessonLog } from '../../steps/lesson-log.ts';
 import { readStoredRecords } from '../../steps/log-contents.ts';

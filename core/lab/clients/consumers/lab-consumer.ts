@@ -15,7 +15,7 @@ import {
   type ClusterPartition,
   getClientBootstrap,
   listPausedBrokers,
-} from '../../sources/cluster.ts';
+} from '../../cluster/cluster.ts';
 import { getLabConsumerClientId } from './consumer-client-id.ts';
 
 /** The values of `isolation.level`. The lab has one consumer for each. */

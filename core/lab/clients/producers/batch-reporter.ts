@@ -5,7 +5,7 @@ import type { ClientObserver, RecordAppendedNotice } from '#core/client/client-o
 import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
-import { getExceptionName } from '../../describe-failure.ts';
+import { getExceptionName } from '../../cluster/describe-failure.ts';
 
 type NoticeType = Extract<EventType, `producer.${string}`>;
 

@@ -4,9 +4,9 @@ import { RECEIVED_RECORDS_MAX, toOffsetRuns } from '#core/events/client-fields.t
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Json } from '#core/events/events.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { listNamedTopics } from '#core/lab-api/record-template.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type {
   LabFailure,

@@ -17,7 +17,7 @@ import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api
 import type { ResponseNotice } from '#core/protocol/client-connection.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
-import { describeClientFailure, getExceptionName } from '../../describe-failure.ts';
+import { describeClientFailure, getExceptionName } from '../../cluster/describe-failure.ts';
 import { createMemberConfig, GroupMember, HEARTBEAT_INTERVAL_MS } from '../consumers/group-member.ts';
 import { ScriptedMember } from '../consumers/scripted-member.ts';
 import { BatchReporter } from './batch-reporter.ts';

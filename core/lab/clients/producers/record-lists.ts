@@ -9,7 +9,7 @@ import {
   type RecentList,
 } from '#core/lab-api/records/list-setting.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
-import { recordMessage } from '#core/lab-api/records/record-messages.ts';
+import { recordMessage } from '#core/lab-api/texts/record-messages.ts';
 import { readListFile } from '#core/snapshot/archive/list-file.ts';
 
 const LIST_FILE = /^fencepost-records-(\w+)\.ndjson$/;

@@ -5,7 +5,7 @@ import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ProducerValidationView } from '#core/lab-api/views/config-views.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import type { Cluster } from '../../sources/cluster.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import type { LabClientOptions } from '../lab-clients.ts';
 import { buildProducerConfig } from './producer-plan.ts';
 

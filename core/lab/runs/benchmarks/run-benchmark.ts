@@ -2,7 +2,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { LabProcess } from '../../clients/producers/lab-process.ts';
 import type { LoadRecord, LoadResult } from '../../clients/producers/load-plan.ts';
-import type { Cluster } from '../../sources/cluster.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import { type Load, sendLoad } from '../producer-actions.ts';
 import type { Run } from '../runner.ts';
 import { assignReplicas } from '../temporary-lab.ts';

@@ -9,7 +9,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import { PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';
-import { type Cluster, requireCapability } from '../../sources/cluster.ts';
+import { type Cluster, requireCapability } from '../../cluster/cluster.ts';
 import type { Run } from '../runner.ts';
 import type { RunMetrics, SlowBrokerResult } from './benchmark-results.ts';
 import { createPartitionerVariants } from './partitioners.ts';

@@ -7,11 +7,11 @@ import { IMPLEMENTED_PRODUCER_KEYS } from '#core/config/client/implemented-keys.
 import { CLIENT_TABLES } from '#core/config/client/profile-tables.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { type ComparePlan, type CompareView, DEFAULT_VALUE } from '#core/lab-api/compare/compare-contract.ts';
-import { compareMessage } from '#core/lab-api/compare/compare-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { RESERVED_KEYS } from '#core/lab-api/reserved-keys.ts';
+import { compareMessage } from '#core/lab-api/texts/compare/compare-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import type { Cluster } from '../../sources/cluster.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import type { BenchmarkVariantPlan } from '../benchmarks/summary-stats.ts';
 
 /** The settings that a result states even if they have their defaults. */

@@ -4,7 +4,7 @@ import { LabError } from '#core/lab-api/lab-error.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
 import type { LabProcess } from '../../clients/producers/lab-process.ts';
-import { skipToTransactionTimeout } from '../../clients/skip-time.ts';
+import { skipToTransactionTimeout } from '../../sandbox/skip-time.ts';
 import { runTransaction, sendOrAbort } from '../producer-actions.ts';
 import type { Run } from '../runner.ts';
 import { type DemoScope, observeResponses, observeRun } from './demo-history.ts';

@@ -1,8 +1,8 @@
 import { describeUncreatable } from '#core/doctor/rules/internal-topic-rules.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import {
   type DemoAction,
   type DemoStep,

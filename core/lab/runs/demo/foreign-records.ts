@@ -1,7 +1,7 @@
 import type { Task } from '#core/base/task.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { Cluster, ClusterTopic } from '../../sources/cluster.ts';
+import type { Cluster, ClusterTopic } from '../../cluster/cluster.ts';
 import { ALL_ORDERS } from './order-service.ts';
 
 /**

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { solutionSchema, workSchema } from '#core/lab-api/challenge-contract.ts';
 import type { ChallengeId, LessonId } from '#core/lab-api/course-outline.ts';
 import type { CourseProgress, LessonProgress } from '#core/lab-api/views/lesson-views.ts';
-import type { StateStore } from '../../state-store.ts';
+import type { StateStore } from '../../storage/state-store.ts';
 
 const KEY = 'course.progress';
 const PROGRESS = v.record(

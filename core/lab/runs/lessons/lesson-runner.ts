@@ -1,7 +1,7 @@
 import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { isNarrated, toLessonStory } from '#core/lab-api/lesson-pages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
+import { isNarrated, toLessonStory } from '#core/lab-api/texts/lesson-pages.ts';
 import type { LessonRunView, LessonView } from '#core/lab-api/views/lesson-views.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import type { Story } from '#core/lab-api/views/story-views.ts';

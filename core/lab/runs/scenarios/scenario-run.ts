@@ -2,7 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Mutable } from '#core/base/mutable.ts';
 import type { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { BrokerCount, LabFailure } from '#core/lab-api/views/lab-views.ts';
 import {
   type Chapter,
@@ -17,7 +17,7 @@ import {
   type ScenarioVariant,
   type StepView,
 } from '#core/lab-api/views/scenario-views.ts';
-import { describeFailure } from '../../describe-failure.ts';
+import { describeFailure } from '../../cluster/describe-failure.ts';
 import type { RunResult } from '../runner.ts';
 import { toRunSourceId } from './run-source.ts';
 

@@ -1,5 +1,5 @@
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';

@@ -5,21 +5,21 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { FaultInjector, HeldMessage } from '#core/faults/fault-injector.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import type { LabProcess } from '../../clients/producers/lab-process.ts';
 import type { StartedProcess } from '../../clients/producers/process-manager.ts';
-import { createFaultInjector } from '../../sandbox/create-fault-injector.ts';
-import { Stepper } from '../../sandbox/stepper.ts';
 import {
   type ClusterPartition,
   getClientBootstrap,
   requireCapability,
   type TopicSpec,
-} from '../../sources/cluster.ts';
+} from '../../cluster/cluster.ts';
+import { createFaultInjector } from '../../sandbox/create-fault-injector.ts';
+import { Stepper } from '../../sandbox/stepper.ts';
 import type { LabContext } from '../lab-context.ts';
 import type { Probe, Run, RunProducerSettings } from '../runner.ts';
 import { assignReplicas } from '../temporary-lab.ts';

@@ -1,6 +1,6 @@
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { listReplayOptions } from '#core/lab-api/replay-options.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { type ApplicationSettings, SHAPE_FIELDS, splitTopicList } from '#core/lab-api/verify-contract.ts';
 
 const QUOTED = /"[^"]*"|'[^']*'/g;

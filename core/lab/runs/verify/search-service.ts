@@ -2,7 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { describeError, type Message } from '#core/base/message.ts';
 import type { InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import {
   type ApplicationSettings,
   EXAMPLE_APPLICATION,
@@ -11,7 +11,7 @@ import {
   type SearchView,
 } from '#core/lab-api/verify-contract.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
-import type { TemporaryDirectory } from '../temporary-lab.ts';
+import type { TemporaryDirectory } from '../../storage/temporary-directory.ts';
 import { findOption, splitArguments, toReplayOptions, toSearchOptions } from './search-arguments.ts';
 
 /** One run of `fencepost verify`. */

@@ -8,7 +8,7 @@ import {
   type StoryStep,
 } from '#core/lab-api/views/story-views.ts';
 import type { SystemMessage } from '#core/lab-api/views/system-views.ts';
-import type { Source } from '../../sources/source.ts';
+import type { DrawnSource } from '../drawn-source.ts';
 import { buildSystemView } from '../system/system-view.ts';
 import { readScene } from './read-scene.ts';
 
@@ -17,7 +17,7 @@ const STATE_DIAGRAMS: readonly Scene['diagram'][] = ['system', 'fencing', 'lanes
 
 /** Returns the last keyframes between the previous step and a figure. The other parameters are those of `readScene`. */
 export async function readMotion(
-  getSource: (at?: Seq) => Promise<Source>,
+  getSource: (at?: Seq) => Promise<DrawnSource>,
   figure: FigureSpec,
   previous: Pick<StoryStep, 'seq' | 'figure'> | null,
   recordsMax?: number,

@@ -3,7 +3,7 @@ import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { clipBatch } from '#core/inspect/pages/clip-batch.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { toDeliveryView } from '#core/lab-api/views/delivery-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import { LANE_RECORDS } from '#core/lab-api/views/lab-views.ts';
@@ -17,11 +17,11 @@ import type {
   SceneEpochs,
 } from '#core/lab-api/views/story-views.ts';
 import type { SystemView } from '#core/lab-api/views/system-views.ts';
-import type { LabState } from '../../sources/lab-state.ts';
-import type { Source } from '../../sources/source.ts';
+import type { LabState } from '../../recording/lab-state.ts';
 import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
+import type { DrawnSource } from '../drawn-source.ts';
 import { toProcessView } from '../process-views.ts';
 import { LANES_MAX, listLanes } from '../source-lanes.ts';
 import { takeStoredPreviews } from '../stored-previews.ts';
@@ -40,7 +40,7 @@ const RECORDED_SOURCE = 'story';
  * @throws {LabError} If the source has no history, or a position is not recorded.
  */
 export async function readScene(
-  getSource: (at?: Seq) => Promise<Source>,
+  getSource: (at?: Seq) => Promise<DrawnSource>,
   figure: FigureSpec,
   recordsMax = LANE_RECORDS,
 ): Promise<Scene> {
@@ -154,7 +154,7 @@ function drawSystem(
 
 /** Counts the partitions beyond the limit of lanes. Only lessons, which have few partitions, have a second panel. */
 function countOmittedLanes(
-  { state }: Source,
+  { state }: DrawnSource,
   { diagram, panels }: FigureSpec,
   lanes: readonly LaneView[] = [],
 ) {
@@ -197,7 +197,7 @@ function clipLane(lane: LaneView, recordsMax: number): LaneView {
   return { ...lane, fromOffset, batches: lane.batches.map((batch) => clipBatch(batch, fromOffset)) };
 }
 
-async function readDelivery(source: Source, panel: FigurePanel, recordsMax: number) {
+async function readDelivery(source: DrawnSource, panel: FigurePanel, recordsMax: number) {
   const { state, at } = source;
   const [lane] = await listLanes(source, { ...panel, recordsMax, lanesMax: 1 });
   if (state === undefined || lane === undefined) return null;
@@ -207,7 +207,7 @@ async function readDelivery(source: Source, panel: FigurePanel, recordsMax: numb
 }
 
 function readEpochs(
-  { state, at }: Source,
+  { state, at }: DrawnSource,
   history: History,
   { panels, transactionalId = '' }: FigureSpec,
 ): SceneEpochs {
@@ -238,7 +238,7 @@ function toDatabase(tables: NonNullable<FigureSpec['tables']>): FigureDatabase {
   };
 }
 
-async function readFencing(source: Source, history: History, figure: FigureSpec, recordsMax: number) {
+async function readFencing(source: DrawnSource, history: History, figure: FigureSpec, recordsMax: number) {
   return {
     diagram: 'fencing' as const,
     ...readEpochs(source, history, figure),

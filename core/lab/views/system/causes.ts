@@ -7,7 +7,7 @@ import { findFirstKey, isEndedLate } from '#core/history/transaction.ts';
 import type { Cause } from '#core/lab-api/views/cause-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
-import type { LabState } from '../../sources/lab-state.ts';
+import type { LabState } from '../../recording/lab-state.ts';
 import { describeSequenceLosses, splitIntoCells } from '../write-views.ts';
 import { findOvertaken, findResult, findSending } from './recorded-requests.ts';
 

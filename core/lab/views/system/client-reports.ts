@@ -6,7 +6,7 @@ import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import { sliceBy } from '#core/history/timeline.ts';
 import type { SystemClient, SystemMessage } from '#core/lab-api/views/system-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
-import type { LabState } from '../../sources/lab-state.ts';
+import type { LabState } from '../../recording/lab-state.ts';
 
 /** The number of each client's latest reports that are read. */
 const REPORTS_MAX = 64;

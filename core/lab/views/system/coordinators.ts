@@ -11,7 +11,7 @@ import type {
   SystemView,
 } from '#core/lab-api/views/system-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import type { LabState } from '../../sources/lab-state.ts';
+import type { LabState } from '../../recording/lab-state.ts';
 
 const OTHER_TRANSACTIONS_MAX = 128;
 

@@ -11,7 +11,7 @@ import {
   type SystemNode,
   type SystemView,
 } from '#core/lab-api/views/system-views.ts';
-import type { LabState } from '../../sources/lab-state.ts';
+import type { LabState } from '../../recording/lab-state.ts';
 import { listDeliveries, listReportedRequests } from './client-reports.ts';
 import { listMarkers, listRequests, NODE_LINKS_MAX } from './recorded-requests.ts';
 

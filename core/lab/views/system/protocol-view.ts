@@ -18,7 +18,7 @@ import type {
 import type { FigureScript } from '#core/lab-api/views/story-views.ts';
 import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
-import type { LabState } from '../../sources/lab-state.ts';
+import type { LabState } from '../../recording/lab-state.ts';
 import { Headlines } from '../moments/headlines.ts';
 import { getHeadlines } from '../moments/list-moments.ts';
 import { listScopedMoments } from '../story/project-story.ts';

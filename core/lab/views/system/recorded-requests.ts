@@ -11,7 +11,7 @@ import type {
   SystemTransaction,
 } from '#core/lab-api/views/system-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
-import type { LabState } from '../../sources/lab-state.ts';
+import type { LabState } from '../../recording/lab-state.ts';
 import { findBrokerRole } from '../diagrams/participants.ts';
 
 /** The number of each client's latest requests that are read. */

@@ -3,7 +3,7 @@ import type { ClientStatus, ExternalClientView } from '#core/lab-api/views/clien
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { FigurePanel, FigureScript } from '#core/lab-api/views/story-views.ts';
 import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
-import type { LabState } from '../../sources/lab-state.ts';
+import type { LabState } from '../../recording/lab-state.ts';
 import { classifyOldEpoch } from '../client-status.ts';
 import { listExternalClients } from '../external-client-views.ts';
 import { listSilentMembers, listWaits } from '../moments/consumer-waits.ts';

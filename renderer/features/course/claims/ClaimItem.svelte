@@ -3,14 +3,14 @@
 
   import type { Snippet } from 'svelte';
   import { formatMessage } from '#core/base/format-message.ts';
+  import type { InputOf } from '#core/lab-api/contract.ts';
   import {
     CLAIM_MESSAGES,
     formatVariant,
     type Judgement,
     judgeClaim,
     judgeMisconception,
-  } from '#core/lab-api/claim-messages.ts';
-  import type { InputOf } from '#core/lab-api/contract.ts';
+  } from '#core/lab-api/texts/claim-messages.ts';
   import type { Statement } from '#core/lab-api/views/scenario-text.ts';
   import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The sentence with which a run answers the statement above it. */
 
-  import type { Judgement } from '#core/lab-api/claim-messages.ts';
+  import type { Judgement } from '#core/lab-api/texts/claim-messages.ts';
   import type { ClaimStatus } from '#core/lab-api/views/scenario-text.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { getJudgementGlyph } from './claim-results.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The values that a run observed. An expected value has no tick, which would read as a confirmation of a false claim. */
 
-  import { type ClaimRun, formatCheck } from '#core/lab-api/claim-messages.ts';
+  import { type ClaimRun, formatCheck } from '#core/lab-api/texts/claim-messages.ts';
   import SourceLabels from './SourceLabels.svelte';
 
   const { run }: { readonly run: ClaimRun } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Labels a result as measured, recorded or emulated, with a definition on hover. */
-  import { CLAIM_MESSAGES } from '#core/lab-api/claim-messages.ts';
+  import { CLAIM_MESSAGES } from '#core/lab-api/texts/claim-messages.ts';
   import type { ResultSource } from '#core/lab-api/views/scenario-views.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
 

@@ -1,4 +1,4 @@
-import type { Judgement } from '#core/lab-api/claim-messages.ts';
+import type { Judgement } from '#core/lab-api/texts/claim-messages.ts';
 import type { ClaimStatus } from '#core/lab-api/views/scenario-text.ts';
 import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
 

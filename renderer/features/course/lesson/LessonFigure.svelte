@@ -2,7 +2,7 @@
   /** The figure of one run of a lesson. In a comparison, it also states the run's outcome. */
 
   import { tick } from 'svelte';
-  import { formatChoice } from '#core/lab-api/lesson-pages.ts';
+  import { formatChoice } from '#core/lab-api/texts/lesson-pages.ts';
   import type { LessonRunView } from '#core/lab-api/views/lesson-views.ts';
   import type { Scene } from '#core/lab-api/views/story-views.ts';
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';

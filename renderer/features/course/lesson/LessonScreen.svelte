@@ -3,7 +3,7 @@
 
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import { untrack } from 'svelte';
-  import { listOptions } from '#core/lab-api/lesson-pages.ts';
+  import { listOptions } from '#core/lab-api/texts/lesson-pages.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The options of a lesson's question. */
-  import { listOptions } from '#core/lab-api/lesson-pages.ts';
+  import { listOptions } from '#core/lab-api/texts/lesson-pages.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import QuestionOptions from '../../../ui/controls/QuestionOptions.svelte';
   import { focusNext, formatAction } from './lesson-actions.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The option, the verdict and the outcome of a compared run. */
   import { formatMessage } from '#core/base/format-message.ts';
-  import { formatChoice } from '#core/lab-api/lesson-pages.ts';
+  import { formatChoice } from '#core/lab-api/texts/lesson-pages.ts';
   import type { LessonRunView } from '#core/lab-api/views/lesson-views.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';

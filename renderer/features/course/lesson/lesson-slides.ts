@@ -1,4 +1,4 @@
-import type { LessonPage } from '#core/lab-api/lesson-pages.ts';
+import type { LessonPage } from '#core/lab-api/texts/lesson-pages.ts';
 import type { Excerpt, LessonView } from '#core/lab-api/views/lesson-views.ts';
 
 /** The one part of a page that a slide shows below the text. */

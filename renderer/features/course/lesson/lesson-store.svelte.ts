@@ -1,4 +1,4 @@
-import { isNarrated, type LessonPage, listOptions, listPages } from '#core/lab-api/lesson-pages.ts';
+import { isNarrated, type LessonPage, listOptions, listPages } from '#core/lab-api/texts/lesson-pages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type {
   ExampleFile,

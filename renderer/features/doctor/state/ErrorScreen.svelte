@@ -1,6 +1,6 @@
 <script lang="ts">
   /** An editor for a pasted exception, and its possible causes as checked against the selected source. */
-  import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+  import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
   import { ERRORS } from '#core/protocol/errors.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A finding, a cause of an error or a plain observation, with its explanation, links to its evidence and the equivalent Apache command. */
   import { partitionName } from '#core/base/topic-partition.ts';
-  import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+  import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
   import type {
     CauseView,
     DiagnosisDetail,

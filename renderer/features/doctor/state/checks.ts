@@ -1,6 +1,6 @@
 /** Lists and names the checks of a diagnosis. */
 
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import {
   COPY_CODES,
   type DiagnosisView,

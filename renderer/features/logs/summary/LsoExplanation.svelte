@@ -3,7 +3,7 @@
 
   import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
   import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
-  import { describeProducer, diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+  import { describeProducer, diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import TermText from '../../../ui/terms/TermText.svelte';

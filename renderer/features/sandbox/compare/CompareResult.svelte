@@ -1,9 +1,12 @@
 <script lang="ts">
   /** A comparison's conclusion, table and workload, and the buttons that export them. It shows nothing from the form. */
   import type { CompareView } from '#core/lab-api/compare/compare-contract.ts';
-  import { describeComparison } from '#core/lab-api/compare/describe-comparison.ts';
-  import { formatComparisonCsv, formatComparisonMarkdown } from '#core/lab-api/compare/format-comparison.ts';
   import { rankRows } from '#core/lab-api/compare/rank-rows.ts';
+  import { describeComparison } from '#core/lab-api/texts/compare/describe-comparison.ts';
+  import {
+    formatComparisonCsv,
+    formatComparisonMarkdown,
+  } from '#core/lab-api/texts/compare/format-comparison.ts';
   import { saveText } from '../../../app/connection/save-text.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import BarTable from '../../../drawings/BarTable.svelte';

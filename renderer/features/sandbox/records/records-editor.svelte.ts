@@ -19,8 +19,8 @@ import {
   requireListSize,
 } from '#core/lab-api/records/read-records.ts';
 import type { ListReading, ListRecord } from '#core/lab-api/records/record-list.ts';
-import { recordMessage } from '#core/lab-api/records/record-messages.ts';
 import { UnclearHeaderError } from '#core/lab-api/records/split-table.ts';
+import { recordMessage } from '#core/lab-api/texts/record-messages.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { desktop } from '../../../app/connection/desktop.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** The scenario run stored in a snapshot archive, with each claim's result and checks. */
-  import { formatVariant, judgeClaim } from '#core/lab-api/claim-messages.ts';
   import { parseStoredOutcomes, parseStoredVariant } from '#core/lab-api/stored-run.ts';
+  /** The scenario run stored in a snapshot archive, with each claim's result and checks. */
+  import { formatVariant, judgeClaim } from '#core/lab-api/texts/claim-messages.ts';
   import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

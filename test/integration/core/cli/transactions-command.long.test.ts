@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { abortTransaction, previewAbort } from '#core/lab/transactions/abort-transaction.ts';
+import { abortTransaction, previewAbort } from '#core/lab/cluster/transactions/abort-transaction.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';

@@ -3,8 +3,8 @@
 import { parse } from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { findErrorCode } from '#core/history/request.ts';
+import { upgradeRecording } from '#core/lab/backends/files/upgrade-recording.ts';
 import { startProcess } from '#core/lab/calls/producer-calls.ts';
-import { upgradeRecording } from '#core/lab/sources/files/upgrade-recording.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { FAULT_ERRORS, FAULT_RULE, type FaultRule } from '#core/protocol/fault-rule.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
-import { measureDiskUsage } from '#core/lab/sandbox/disk-usage.ts';
-import { readLogConfigs } from '#core/lab/sandbox/log-cleanup.ts';
-import { createSandboxTopic } from '#core/lab/sandbox/sandbox-topics.ts';
+import { measureDiskUsage } from '#core/lab/commands/disk-usage.ts';
+import { readLogConfigs } from '#core/lab/commands/log-cleanup.ts';
+import { createSandboxTopic } from '#core/lab/commands/sandbox-topics.ts';
 import { SMALL_INTERNAL_TOPICS } from '../../../support/broker/replay-harness.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { countLag } from '#core/lab/views/groups/count-lag.ts';
+import { countLag } from '#core/lab/views/count-lag.ts';
 import { getBroker } from '../../../support/lab/embedded-broker.ts';
 import { createLaggingGroup } from '../../../support/lab/lagging-group.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';

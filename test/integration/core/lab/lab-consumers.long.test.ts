@@ -4,7 +4,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { createPresentState } from '#core/lab/sources/lab-state.ts';
+import { createPresentState } from '#core/lab/recording/lab-state.ts';
 import { listLaneConsumers } from '#core/lab/views/consumer-views.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { requireCapability } from '#core/lab/sources/cluster.ts';
+import { requireCapability } from '#core/lab/cluster/cluster.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 

@@ -6,7 +6,7 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { LabEvent } from '#core/events/event-bus.ts';
 import type { EventType } from '#core/events/events.ts';
 import { PRESENT } from '#core/history/timeline.ts';
-import { createPresentState } from '#core/lab/sources/lab-state.ts';
+import { createPresentState } from '#core/lab/recording/lab-state.ts';
 import { buildSystemView } from '#core/lab/views/system/system-view.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { SequenceLab } from '../../../support/lab/sequence-lab.ts';

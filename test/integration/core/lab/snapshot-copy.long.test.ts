@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
-import { readRunText } from '#core/lab/export/drafts.ts';
+import { readRunText } from '#core/lab/notes/drafts.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';

@@ -4,12 +4,12 @@ import { verbatim } from '#core/base/message.ts';
 import { Task } from '#core/base/task.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { EmbeddedCluster } from '#core/lab/backends/embedded/embedded-cluster.ts';
+import { RemoteCluster } from '#core/lab/backends/remote/remote-cluster.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { writeSeedRecords } from '#core/lab/clients/lab-clients.ts';
 import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
-import { EmbeddedCluster } from '#core/lab/sources/embedded/embedded-cluster.ts';
-import { toLogSource } from '#core/lab/sources/logs/cluster-source.ts';
-import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
+import { toLogSource } from '#core/lab/recording/cluster-source.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 import { removeRecursively } from '../../../support/system/files.ts';
 

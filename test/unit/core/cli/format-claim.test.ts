@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatClaim } from '#core/cli/format-claim.ts';
 import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
-import type { ObservedCheck } from '#core/lab-api/claim-messages.ts';
+import type { ObservedCheck } from '#core/lab-api/texts/claim-messages.ts';
 import type { ClaimOutcome } from '#core/lab-api/views/scenario-views.ts';
 
 function print(outcome: Partial<ClaimOutcome>, check: Partial<ObservedCheck>, scenario = 'keyless-in-turn') {

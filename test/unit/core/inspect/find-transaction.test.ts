@@ -8,7 +8,7 @@ import {
   findTransaction,
   type TransactionSearchOptions,
 } from '#core/inspect/transactions/find-transaction.ts';
-import { createLiveReader } from '#core/lab/sources/embedded/live-partition-reader.ts';
+import { createLiveReader } from '#core/lab/backends/embedded/live-partition-reader.ts';
 import {
   append,
   appendMarker,

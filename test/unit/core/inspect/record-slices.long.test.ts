@@ -6,7 +6,7 @@ import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import { createLiveReader } from '#core/lab/sources/embedded/live-partition-reader.ts';
+import { createLiveReader } from '#core/lab/backends/embedded/live-partition-reader.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { verbatim } from '#core/base/message.ts';
-import { describeOutcome } from '#core/lab-api/experiment/describe-outcomes.ts';
-import { describePlayed, describeStep } from '#core/lab-api/experiment/describe-steps.ts';
 import type { ExperimentStep, Outcome, RecordChange } from '#core/lab-api/experiment/experiment.ts';
 import type { PlayedStep } from '#core/lab-api/experiment/experiment-contract.ts';
 import { sumOutcomes } from '#core/lab-api/experiment/outcome.ts';
 import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';
+import { describeOutcome } from '#core/lab-api/texts/experiment/describe-outcomes.ts';
+import { describePlayed, describeStep } from '#core/lab-api/texts/experiment/describe-steps.ts';
 
 const LANGUAGES = ['en', 'ko'] as const;
 const NOTHING: Outcome = { records: [], errors: [], fenced: [], received: [] };

@@ -2,9 +2,9 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { verbatim } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
+import { violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import type { Explanation, SearchFault, TrialStatus } from '#core/lab-api/views/verify-views.ts';
-import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { FaultSearch } from '#core/verify/fault-search.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { type Cause, violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import type { Anomaly } from '#core/lab-api/views/verify-views.ts';
-import { type Cause, violationMessage } from '#core/lab-api/violation-messages.ts';
 import { groupViolations, type Symptom } from '#core/verify/group-violations.ts';
 
 /** Returns the symptom of one trial, from a text such as `lost:noRewind`. */

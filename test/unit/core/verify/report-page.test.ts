@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { describePage } from '#core/verify/format-report.ts';
 import { VIOLATION } from '../../../support/verify/violation.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Message, verbatim } from '#core/base/message.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { verifyMessage } from '#core/lab-api/texts/verify-messages.ts';
 import type { TrialPurpose, TrialStatus, ViolationView } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from '#core/verify/baseline.ts';
 import { describePage, formatJUnit } from '#core/verify/format-report.ts';

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
+import { COORDINATOR_STATES } from '#core/lab/backends/embedded/coordinator-states.ts';
 import { createConfigCalls } from '#core/lab/calls/config-calls.ts';
-import { COORDINATOR_STATES } from '#core/lab/sources/embedded/coordinator-states.ts';
 import { APIS } from '#core/protocol/api-registry.ts';
 import {
   findNamed,

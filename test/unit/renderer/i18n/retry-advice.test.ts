@@ -1,6 +1,6 @@
 /** An error seldom shows whether a write was stored, so each text that mentions a retry must be listed here with its reason. */
 import { expect, it } from 'vitest';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import { ERROR_TEXTS } from '#core/protocol/errors.ts';
 import { diagnosisMessagesKo } from '../../../../renderer/i18n/errors/diagnosis-ko.ts';
 import { kafkaMessagesKo } from '../../../../renderer/i18n/errors/kafka-ko.ts';

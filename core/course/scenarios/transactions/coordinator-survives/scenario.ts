@@ -1,8 +1,8 @@
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import { type BrokerControl, requireCapability } from '#core/lab/cluster/cluster.ts';
 import { awaitOutcome, runTransaction } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import { type BrokerControl, requireCapability } from '#core/lab/sources/cluster.ts';
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 import { TOPIC_RESOURCE_TYPE } from '#core/protocol/request-resources.ts';
 import { consumeKeys } from '../../../steps/log-contents.ts';

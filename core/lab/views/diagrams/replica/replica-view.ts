@@ -7,7 +7,7 @@ import { isBy, PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
-import type { Cluster } from '../../../sources/cluster.ts';
+import type { Cluster } from '../../../cluster/cluster.ts';
 import { listTruncations } from '../../write-views.ts';
 import { findTopicParticipants } from '../participants.ts';
 import { findRoleBrokers } from '../role-brokers.ts';

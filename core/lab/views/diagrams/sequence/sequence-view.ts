@@ -3,7 +3,7 @@ import { getBrokerOutcome } from '#core/history/request.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { BrokerRole, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
-import type { ClusterMetadata } from '../../../sources/cluster.ts';
+import type { ClusterMetadata } from '../../../cluster/cluster.ts';
 import { listTruncations } from '../../write-views.ts';
 import { findParticipants, type Participants } from '../participants.ts';
 import { findRoleBrokers } from '../role-brokers.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** The experiment that the lab plays: its next step and what went differently or, at its end, the verdict with its buttons. */
-  import { describePlayed, describeStep } from '#core/lab-api/experiment/describe-steps.ts';
   import type { RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
+  /** The experiment that the lab plays: its next step and what went differently or, at its end, the verdict with its buttons. */
+  import { describePlayed, describeStep } from '#core/lab-api/texts/experiment/describe-steps.ts';
   import { useLabWindow } from '../../../../app/lab-window.svelte.ts';
   import { useText } from '../../../../i18n/use-text.svelte.ts';
   import Button from '../../../../ui/controls/Button.svelte';

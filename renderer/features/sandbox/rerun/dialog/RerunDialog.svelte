@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The dialog that starts an experiment again, or gives the reason why the source has none. */
   import { untrack } from 'svelte';
-  import { describeMissing, describeOmission } from '#core/lab-api/experiment/describe-steps.ts';
+  import { describeMissing, describeOmission } from '#core/lab-api/texts/experiment/describe-steps.ts';
   import { BackgroundJob } from '../../../../app/connection/background-job.svelte.ts';
   import { InputQuery } from '../../../../app/connection/input-query.svelte.ts';
   import { useLabWindow } from '../../../../app/lab-window.svelte.ts';

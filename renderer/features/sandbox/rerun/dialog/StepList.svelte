@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The steps of an experiment with their outcomes. The list is one tab stop, in which the arrow keys move. */
-  import { describeOutcome } from '#core/lab-api/experiment/describe-outcomes.ts';
-  import { describeStep } from '#core/lab-api/experiment/describe-steps.ts';
+  import { describeOutcome } from '#core/lab-api/texts/experiment/describe-outcomes.ts';
+  import { describeStep } from '#core/lab-api/texts/experiment/describe-steps.ts';
   import { useText } from '../../../../i18n/use-text.svelte.ts';
   import Chip from '../../../../ui/Chip.svelte';
   import { attachRovingTabindex } from '../../../../ui/roving-buttons.ts';

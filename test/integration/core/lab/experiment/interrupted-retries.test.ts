@@ -1,7 +1,7 @@
 /** Changes to experiments whose user did not wait for a retry. */
 import { expect, test } from 'vitest';
-import { describeStep } from '#core/lab-api/experiment/describe-steps.ts';
 import type { SettingChange } from '#core/lab-api/experiment/experiment.ts';
+import { describeStep } from '#core/lab-api/texts/experiment/describe-steps.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';

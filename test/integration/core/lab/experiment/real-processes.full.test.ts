@@ -7,7 +7,7 @@ import { Task } from '#core/base/task.ts';
 import { simulateInChildProcess } from '#core/host/simulate-in-child-process.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { readQuestion } from '#core/lab/experiment/plan-rerun.ts';
+import { readQuestion } from '#core/lab/commands/plan-rerun.ts';
 import { formatPlayed, pressAtRandom, readLogs } from '../../../../support/lab/experiment-user.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env['RERUN_SEEDS'] ?? '1-10').split('-').map(Number);

@@ -2,7 +2,7 @@
 
 import { parse } from 'valibot';
 import { expect, test, vi } from 'vitest';
-import { UNRECORDED_COMMANDS } from '#core/lab/experiment/record-calls.ts';
+import { UNRECORDED_COMMANDS } from '#core/lab/calls/record-calls.ts';
 import { labContract } from '#core/lab-api/contract.ts';
 import { EXPERIMENT, EXPERIMENT_LIMITS } from '#core/lab-api/experiment/experiment.ts';
 import { STEP_INPUTS } from '#core/lab-api/experiment/step-inputs.ts';

@@ -1,7 +1,7 @@
 /** Simulated runs, the stored base of a changed run, and the notes that a new run inherits. */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '#core/base/seeded-random.ts';
-import { readRunText } from '#core/lab/export/drafts.ts';
+import { readRunText } from '#core/lab/notes/drafts.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { ask, formatPlayed, startRerun } from '../../../../support/lab/experiment-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import type { LabEvent } from '#core/events/event-bus.ts';
-import { RECENT_DRAFTS_MAX, readRunText } from '#core/lab/export/drafts.ts';
+import { RECENT_DRAFTS_MAX, readRunText } from '#core/lab/notes/drafts.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
 import { type Scene, toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';

@@ -1,7 +1,7 @@
 /** An export by transactional ID has every topic that the ID wrote to. `TRANSACTION_COUNT=40000` puts more transactions after the first. */
 import { expect, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { createTransactionReader } from '#core/lab/export/transaction-reader.ts';
+import { createTransactionReader } from '#core/lab/sources/capture/transaction-reader.ts';
 import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import { ReplayHarness } from '../../../../support/broker/replay-harness.ts';

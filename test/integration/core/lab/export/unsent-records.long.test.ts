@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ListRecord } from '#core/lab-api/records/record-list.ts';
+import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { ask, startRerun } from '../../../../support/lab/experiment-user.ts';
 import { findMarkers } from '../../../../support/lab/find-markers.ts';

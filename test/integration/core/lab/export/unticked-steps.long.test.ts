@@ -3,7 +3,7 @@ import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
-import { readRunText } from '#core/lab/export/drafts.ts';
+import { readRunText } from '#core/lab/notes/drafts.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { startRerun } from '../../../../support/lab/experiment-user.ts';
 import { findMarkers } from '../../../../support/lab/find-markers.ts';

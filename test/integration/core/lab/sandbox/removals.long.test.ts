@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { requireCapability } from '#core/lab/cluster/cluster.ts';
+import { cleanSandboxLog } from '#core/lab/commands/log-cleanup.ts';
+import { createSandboxTopic } from '#core/lab/commands/sandbox-topics.ts';
+import { createPresentState } from '#core/lab/recording/lab-state.ts';
 import { isRestored } from '#core/lab/sandbox/is-restored.ts';
-import { cleanSandboxLog } from '#core/lab/sandbox/log-cleanup.ts';
-import { createSandboxTopic } from '#core/lab/sandbox/sandbox-topics.ts';
-import { requireCapability } from '#core/lab/sources/cluster.ts';
-import { createPresentState } from '#core/lab/sources/lab-state.ts';
 import { listLaneMembers } from '#core/lab/views/consumer-views.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { SMALL_INTERNAL_TOPICS } from '../../../../support/broker/replay-harness.ts';

@@ -4,7 +4,7 @@ import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { requireCapability } from '#core/lab/sources/cluster.ts';
+import { requireCapability } from '#core/lab/cluster/cluster.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { fixturePath } from '../../../../support/system/files.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
-import { getClientBootstrap } from '#core/lab/sources/cluster.ts';
+import { getClientBootstrap } from '#core/lab/cluster/cluster.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 
 const PARTITION = { topic: 'payments', partition: 0 };

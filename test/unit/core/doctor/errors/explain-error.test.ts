@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { CLIENT_TABLES } from '#core/config/client/profile-tables.ts';
 import { explainError } from '#core/doctor/errors/explain-error.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage } from '#core/lab-api/texts/diagnosis-messages.ts';
 import { ERROR_TEXTS } from '#core/protocol/errors.ts';
 
 /** These are also fields of the protocol or settings of brokers and topics, so they have one name whatever the client. */

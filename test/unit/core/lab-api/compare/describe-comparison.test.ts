@@ -1,8 +1,11 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import type { CompareRow, CompareView } from '#core/lab-api/compare/compare-contract.ts';
-import { describeComparison } from '#core/lab-api/compare/describe-comparison.ts';
-import { formatComparisonCsv, formatComparisonMarkdown } from '#core/lab-api/compare/format-comparison.ts';
+import { describeComparison } from '#core/lab-api/texts/compare/describe-comparison.ts';
+import {
+  formatComparisonCsv,
+  formatComparisonMarkdown,
+} from '#core/lab-api/texts/compare/format-comparison.ts';
 
 const range = (min: number, max = min) => ({ min, max, median: (min + max) / 2 });
 

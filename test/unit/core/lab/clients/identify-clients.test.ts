@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import { identifyClients } from '#core/lab/clients/identify-clients.ts';
+import { identifyClients } from '#core/lab/clients/external/identify-clients.ts';
 import type { LabContext } from '#core/lab/runs/lab-context.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
-import { createLiveReader } from '#core/lab/sources/embedded/live-partition-reader.ts';
+import { createLiveReader } from '#core/lab/backends/embedded/live-partition-reader.ts';
 import type { StateLogAccess } from '#core/lab/views/transaction-records.ts';
 import { readTransactionRecords } from '#core/lab/views/transaction-records.ts';
 import type { LogManager } from '#core/log/log-manager.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SeededRandom } from '#core/base/seeded-random.ts';
-import { requireCapability } from '#core/lab/sources/cluster.ts';
+import { requireCapability } from '#core/lab/cluster/cluster.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { SequenceLab } from '../../../../../support/lab/sequence-lab.ts';
 
