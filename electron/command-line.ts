@@ -15,7 +15,7 @@ const COMMAND_LIKE = /^[a-z]+$/i;
 /** The options of `fencepost lab` that have no effect on the desktop window. */
 const BROWSER_OPTIONS = ['--ui-port', '--no-open', '--json'];
 const CLI_REMEDY = `This executable is the desktop application. Commands such as "fencepost verify" need the command-line tool.
-To install it, run "npm link" in Fencepost's source folder, and put npm's
+To install it, run "npm run build" and "npm link" in the source folder, and put npm's
 folder of commands first on your PATH. See "Command line" in docs/guide.md.`;
 
 /** The desktop application's arguments, which are those of `fencepost lab`. */
