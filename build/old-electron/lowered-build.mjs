@@ -47,7 +47,13 @@ async function lower(dist, polyfills) {
   };
   for (const name of fs.globSync(['*.cjs', 'renderer/assets/*.js'], { cwd: dist }))
     await rewrite(name, async (code) => {
-      const options = { lang: 'js', target: `chrome${CHROMIUM}`, sourcemap: false, tsconfig: false };
+      const options = {
+        lang: 'js',
+        target: `chrome${CHROMIUM}`,
+        helpers: { mode: 'External' },
+        sourcemap: false,
+        tsconfig: false,
+      };
       return (await transformWithOxc(code, name, options)).code;
     });
   const targets = { chrome: CHROMIUM << 16 };

@@ -9,7 +9,24 @@ function fill(target, methods) {
     if (!(name in target)) Object.defineProperty(target, name, { value, writable: true, configurable: true });
 }
 
+/** The lowered form of `using` calls this. It collects resources with `u`, the block's error in `e`, and disposes with `d`. */
+function usingCtx() {
+  const resources = [];
+  return {
+    u(resource) {
+      resources.push(resource);
+      return resource;
+    },
+    d() {
+      for (const resource of resources.reverse()) resource?.[Symbol.dispose]();
+      if ('e' in this) throw this.e;
+    },
+  };
+}
+
 function fillLanguage() {
+  fill(globalThis, { babelHelpers: { usingCtx } });
+  fill(Symbol, { dispose: Symbol('Symbol.dispose') });
   fill(Map, {
     groupBy(items, getKey) {
       const groups = new Map();

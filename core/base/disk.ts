@@ -27,10 +27,10 @@ export interface AccessOptions {
 }
 
 /**
- * An open file. Positions and sizes are in bytes. On failure, methods throw a system error with a `code` such as
- * ENOSPC.
+ * An open file, which `using` closes. Positions and sizes are in bytes. On failure, methods throw a system error with a `code`
+ * such as ENOSPC.
  */
-export interface DiskFile {
+export interface DiskFile extends Disposable {
   readonly path: string;
   /** Reads up to `length` bytes at `position` into `target` at `targetStart`. Returns the number of bytes read. */
   read(position: number, target: Uint8Array, targetStart: number, length: number): number;

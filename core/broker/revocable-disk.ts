@@ -53,12 +53,11 @@ export function createRevocableDisk(
     if (file !== undefined) openFiles.add(file);
     const read = (action: (opened: DiskFile) => number): number => {
       if (!isRevoked && file !== undefined) return action(file);
-      const temporary = disk.open(path, 'read');
-      try {
-        return action(temporary);
-      } finally {
-        temporary.close();
-      }
+      using temporary = disk.open(path, 'read');
+      return action(temporary);
+    };
+    const close = (): void => {
+      if (file !== undefined && openFiles.delete(file)) file.close();
     };
     const write = (position: number, bytes: Uint8Array): void =>
       reportFailure(path, () => requireWritable(file).write(position, bytes));
@@ -74,9 +73,8 @@ export function createRevocableDisk(
         requireWritable(file)
           .sync()
           .catch((error) => reportAndThrow(path, error)),
-      close() {
-        if (file !== undefined && openFiles.delete(file)) file.close();
-      },
+      close,
+      [Symbol.dispose]: close,
     };
   }
 

@@ -22,12 +22,8 @@ export function formatPartitionMetadata(topicId: string): string {
 
 /** Writes `partition.metadata` without fsync, because an OS crash that loses the file also loses the new partition. */
 export function writeTopicId(disk: Disk, directory: string, topicId: string): void {
-  const file = disk.open(`${directory}/${PARTITION_METADATA_FILE}`, 'write');
-  try {
-    const text = Buffer.from(formatPartitionMetadata(topicId));
-    file.write(0, text);
-    file.truncate(text.length);
-  } finally {
-    file.close();
-  }
+  using file = disk.open(`${directory}/${PARTITION_METADATA_FILE}`, 'write');
+  const text = Buffer.from(formatPartitionMetadata(topicId));
+  file.write(0, text);
+  file.truncate(text.length);
 }

@@ -28,13 +28,9 @@ export class DiskReserve {
     ignoreDiskError(() => {
       if (disk.stat(this.#path)?.size) return;
       const size = Math.min(RESERVE_BYTES_MAX, Math.floor(disk.statVolume(this.#directory).usableBytes / 2));
-      const file = disk.open(this.#path, 'write');
-      try {
-        // Zeros would take no space on a file system that compresses.
-        file.write(0, randomBytes(size));
-      } finally {
-        file.close();
-      }
+      using file = disk.open(this.#path, 'write');
+      // Zeros would take no space on a file system that compresses.
+      file.write(0, randomBytes(size));
     });
   }
 }

@@ -5,10 +5,6 @@ import type { Disk } from '#core/base/disk.ts';
  */
 export async function syncFile(disk: Disk, path: string): Promise<void> {
   if (!disk.exists(path)) return;
-  const file = disk.open(path, 'write');
-  try {
-    await file.sync();
-  } finally {
-    file.close();
-  }
+  using file = disk.open(path, 'write');
+  await file.sync();
 }

@@ -66,6 +66,9 @@ export class SimDisk implements Disk {
     if (mode === 'write' && !this.exists(path)) this.replace(path, '');
     let opened: Inode | undefined = this.#requireFile(path);
     const getInode = (): Inode => opened ?? fail('EBADF', path);
+    const close = (): void => {
+      opened = undefined;
+    };
     const modify = (): Inode => {
       if (mode === 'read') fail('EBADF', path);
       getInode().modifiedMs = this.#clock.nowMs();
@@ -89,9 +92,8 @@ export class SimDisk implements Disk {
         await this.#wait();
         inode.syncedSize = Math.max(inode.syncedSize, inode.syncingSize);
       },
-      close() {
-        opened = undefined;
-      },
+      close,
+      [Symbol.dispose]: close,
     };
   }
 

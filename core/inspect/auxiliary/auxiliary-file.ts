@@ -76,19 +76,16 @@ export function* readAuxiliaryEntries(
   auxiliary: AuxiliaryFile,
   { skipLogComparison = false }: { readonly skipLogComparison?: boolean } = {},
 ): AuxiliaryEntries {
-  const file = disk.open(auxiliary.path, 'read');
+  using file = disk.open(auxiliary.path, 'read');
   // Without its segment, only an index's own structure is checked.
   const logPath = auxiliary.path.replace(/\.index$/, '.log');
   const needsLog = auxiliary.kind === 'index' && !skipLogComparison && disk.exists(logPath);
-  const log = needsLog ? ignoreDiskError(() => disk.open(logPath, 'read')) : undefined;
+  using log = needsLog ? ignoreDiskError(() => disk.open(logPath, 'read')) : undefined;
   try {
     return yield* readEntriesByKind(disk, auxiliary, file, log);
   } catch (error) {
     if (error instanceof AuxiliaryFileError) return error.description;
     throw error;
-  } finally {
-    log?.close();
-    file.close();
   }
 }
 

@@ -92,12 +92,8 @@ export async function withFile<T>(disk: Disk, path: string, use: (file: DiskFile
   const stat = disk.stat(path);
   if (stat === undefined) throw new DumpFailure(`${path} does not exist`);
   if (!stat.isFile) throw new NotAFileError(`cannot be read: ${describeNonFile(disk, path).text}`);
-  const file = disk.open(path, 'read');
-  try {
-    return await use(file);
-  } finally {
-    file.close();
-  }
+  using file = disk.open(path, 'read');
+  return await use(file);
 }
 
 /** Returns the path of a file. */

@@ -45,21 +45,17 @@ export interface HexViewTarget {
 
 /** Returns the hex view of a file from a position. For a `.log`, it covers the batch that starts there. */
 export async function readFileHexView(disk: Disk, target: HexViewTarget, task: Task): Promise<ByteView> {
-  const file = disk.open(target.path, 'read');
-  try {
-    const { baseOffset, position, kind } = target;
-    if (kind === 'log') return await readBatchHexView(file, target, task);
-    const shownBytesMax = getDisplayLimit(kind, position);
-    const { bytes, ...view } = await readByteRange(
-      file,
-      target,
-      { readMax: READ_BYTES_MAX, shownBytesMax },
-      task,
-    );
-    return { ...view, ...annotateFile(kind, bytes, { baseOffset, position, shownBytesMax }) };
-  } finally {
-    file.close();
-  }
+  using file = disk.open(target.path, 'read');
+  const { baseOffset, position, kind } = target;
+  if (kind === 'log') return await readBatchHexView(file, target, task);
+  const shownBytesMax = getDisplayLimit(kind, position);
+  const { bytes, ...view } = await readByteRange(
+    file,
+    target,
+    { readMax: READ_BYTES_MAX, shownBytesMax },
+    task,
+  );
+  return { ...view, ...annotateFile(kind, bytes, { baseOffset, position, shownBytesMax }) };
 }
 
 /** Returns the hex view of the batch at a position in a `.log`. Any corruption is reported in `error`. */

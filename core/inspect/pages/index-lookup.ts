@@ -29,12 +29,8 @@ function countLeading(entries: number, matches: (i: number) => boolean): number 
 
 function withFile<T>(disk: Disk, path: string, use: (file: DiskFile) => T): T | undefined {
   try {
-    const file = disk.open(path, 'read');
-    try {
-      return use(file);
-    } finally {
-      file.close();
-    }
+    using file = disk.open(path, 'read');
+    return use(file);
   } catch (error) {
     // Without a readable index, the caller scans the segment from the start.
     if (error instanceof DumpFailure || isDiskError(error)) return undefined;

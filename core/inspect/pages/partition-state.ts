@@ -135,38 +135,34 @@ function toView({ files, filesBySegment }: ListedPartition, state: LogEnd): Sour
 async function findEnd(disk: Disk, files: PartitionFiles, task: YieldingTask): Promise<LogEnd> {
   const segment = files.segments.at(-1);
   // The listing already reports segments that cannot be opened.
-  const file =
+  using file =
     segment === undefined || segment.openError !== undefined ? undefined : openSegmentFile(disk, segment);
   if (segment === undefined || file === undefined)
     return { logEndOffset: segment?.baseOffset ?? 0, leaderEpoch: -1, corruptions: [] };
   const { baseOffset, path } = segment;
   const corruptions: CorruptionView[] = [];
   let leaderEpoch = -1;
-  try {
-    const position = findSegmentPosition(disk, segment, Number.MAX_SAFE_INTEGER);
-    // Verify CRCs if little data remains. For a large segment without an index, read only headers.
-    const depth = position > 0 || file.size() < 1 << 26 ? 'contents' : 'headers';
-    const scanner = new SegmentScanner(file, {
-      segment: baseOffset,
-      depth,
-      from: position,
-      chunkSize: SMALL_CHUNK_SIZE,
-    });
-    for (let read = 0; ; read = scanner.readBytes) {
-      const step = scanner.next();
-      if (step === 'end' || (step === 'corrupt' && scanner.isAtGrowingEnd))
-        return { logEndOffset: scanner.nextOffset, leaderEpoch, corruptions };
-      if (step === 'batch') leaderEpoch = scanner.head.leaderEpoch;
-      if (step === 'found') corruptions.pop();
-      if ((step === 'corrupt' || step === 'found') && scanner.corruption !== null) {
-        const name = path.slice(path.lastIndexOf('/') + 1);
-        const location = { file: name, segment: baseOffset, isNewest: true, next: scanner.resumed };
-        corruptions.push(toCorruptionView(scanner.corruption, location));
-      }
-      if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
+  const position = findSegmentPosition(disk, segment, Number.MAX_SAFE_INTEGER);
+  // Verify CRCs if little data remains. For a large segment without an index, read only headers.
+  const depth = position > 0 || file.size() < 1 << 26 ? 'contents' : 'headers';
+  const scanner = new SegmentScanner(file, {
+    segment: baseOffset,
+    depth,
+    from: position,
+    chunkSize: SMALL_CHUNK_SIZE,
+  });
+  for (let read = 0; ; read = scanner.readBytes) {
+    const step = scanner.next();
+    if (step === 'end' || (step === 'corrupt' && scanner.isAtGrowingEnd))
+      return { logEndOffset: scanner.nextOffset, leaderEpoch, corruptions };
+    if (step === 'batch') leaderEpoch = scanner.head.leaderEpoch;
+    if (step === 'found') corruptions.pop();
+    if ((step === 'corrupt' || step === 'found') && scanner.corruption !== null) {
+      const name = path.slice(path.lastIndexOf('/') + 1);
+      const location = { file: name, segment: baseOffset, isNewest: true, next: scanner.resumed };
+      corruptions.push(toCorruptionView(scanner.corruption, location));
     }
-  } finally {
-    file.close();
+    if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
   }
 }
 

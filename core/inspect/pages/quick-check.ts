@@ -45,25 +45,21 @@ function findFirstCorruption(
   segment: SegmentFile,
   { from, isNewest, steps }: { readonly from: number; readonly isNewest: boolean; readonly steps: number },
 ): CorruptionView | undefined {
-  const file = openSegmentFile(disk, segment);
+  using file = openSegmentFile(disk, segment);
   if (file === undefined) return undefined;
   const { baseOffset, path } = segment;
-  try {
-    const scanner = new SegmentScanner(file, {
-      segment: baseOffset,
-      depth: 'contents',
-      from,
-      chunkSize: SMALL_CHUNK_SIZE,
-    });
-    for (let i = 0; i < steps; i++) {
-      const step = scanner.next();
-      if (step === 'end' || (step === 'corrupt' && scanner.isAtGrowingEnd)) return undefined;
-      if (step !== 'corrupt' || scanner.corruption === null) continue;
-      const location = { file: baseName(path), segment: baseOffset, isNewest, next: scanner.resumed };
-      return toCorruptionView(scanner.corruption, location);
-    }
-    return undefined;
-  } finally {
-    file.close();
+  const scanner = new SegmentScanner(file, {
+    segment: baseOffset,
+    depth: 'contents',
+    from,
+    chunkSize: SMALL_CHUNK_SIZE,
+  });
+  for (let i = 0; i < steps; i++) {
+    const step = scanner.next();
+    if (step === 'end' || (step === 'corrupt' && scanner.isAtGrowingEnd)) return undefined;
+    if (step !== 'corrupt' || scanner.corruption === null) continue;
+    const location = { file: baseName(path), segment: baseOffset, isNewest, next: scanner.resumed };
+    return toCorruptionView(scanner.corruption, location);
   }
+  return undefined;
 }

@@ -42,26 +42,22 @@ export async function* walkBatches(
 ): AsyncGenerator<WalkedBatch, void> {
   for (const log of files.segments) {
     const { baseOffset: segment, size } = log;
-    const file = segment < from.segment ? undefined : openSegmentFile(disk, log);
+    using file = segment < from.segment ? undefined : openSegmentFile(disk, log);
     if (file === undefined) continue;
-    try {
-      const position = segment === from.segment ? from.position : 0;
-      const scanner = new SegmentScanner(file, {
-        segment,
-        depth,
-        from: position,
-        chunkSize: SMALL_CHUNK_SIZE,
-        ...(usesListedSize ? { size: Math.min(size, file.size()) } : {}),
-      });
-      for (let read = 0; ; read = scanner.readBytes) {
-        const step = scanner.next();
-        if (step === 'end') break;
-        if (step === 'corrupt') onCorruption?.();
-        if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
-        if (step === 'batch') yield { segment, scanner, file };
-      }
-    } finally {
-      file.close();
+    const position = segment === from.segment ? from.position : 0;
+    const scanner = new SegmentScanner(file, {
+      segment,
+      depth,
+      from: position,
+      chunkSize: SMALL_CHUNK_SIZE,
+      ...(usesListedSize ? { size: Math.min(size, file.size()) } : {}),
+    });
+    for (let read = 0; ; read = scanner.readBytes) {
+      const step = scanner.next();
+      if (step === 'end') break;
+      if (step === 'corrupt') onCorruption?.();
+      if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
+      if (step === 'batch') yield { segment, scanner, file };
     }
   }
 }

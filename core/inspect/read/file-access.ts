@@ -93,6 +93,6 @@ export function openSegmentFile(
     const read = (): never => {
       throw error;
     };
-    return { path, read, size: () => Math.max(UNREADABLE_SIZE_MIN, size), close: () => undefined };
+    return { path, read, size: () => Math.max(UNREADABLE_SIZE_MIN, size), [Symbol.dispose]: () => undefined };
   }
 }

@@ -95,6 +95,7 @@ export async function* decodeSegment(
   task?: YieldingTask,
   batchBytesMax = Infinity,
 ): AsyncGenerator<LazyBatch, void> {
+  using _closed = file;
   let position = 0;
   try {
     const size = file.size();
@@ -114,8 +115,6 @@ export async function* decodeSegment(
     if (!isDiskError(error)) throw error;
     const reason = corruptionMessage('lab.side.cannotRead', { reason: describeDiskError(error) });
     throw new SegmentReadFailure(file.path, position, reason, error);
-  } finally {
-    file.close();
   }
 }
 

@@ -9,7 +9,7 @@ const SEGMENT_BYTES_MIN = 1_000_000;
 const CHUNK_BYTES = 1 << 18;
 
 /** An open `.log` file. */
-export interface LogFile extends Pick<DiskFile, 'path' | 'read' | 'size' | 'close'> {
+export interface LogFile extends Pick<DiskFile, 'path' | 'read' | 'size'>, Disposable {
   /** True if zeros after the last batch are expected. */
   readonly isPreallocated?: boolean;
 }

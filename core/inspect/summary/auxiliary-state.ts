@@ -66,12 +66,8 @@ export function tryReadProducerSnapshot(
 function tryReadFile<T>(disk: Disk, path: string, read: (file: DiskFile) => T): T | undefined {
   if (!disk.exists(path)) return undefined;
   try {
-    const file = disk.open(path, 'read');
-    try {
-      return read(file);
-    } finally {
-      file.close();
-    }
+    using file = disk.open(path, 'read');
+    return read(file);
   } catch (error) {
     if (error instanceof DumpFailure || isDiskError(error)) return undefined;
     throw error;

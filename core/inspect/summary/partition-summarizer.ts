@@ -137,33 +137,29 @@ export class PartitionSummarizer {
 
   async #scanSegment(segment: SegmentFile, isNewest: boolean, task: YieldingTask): Promise<void> {
     // A running broker may have deleted the segment since it was listed.
-    const file = openSegmentFile(this.#disk, segment);
+    using file = openSegmentFile(this.#disk, segment);
     this.#gaps.isSegmentDeleted = file === undefined;
     if (file === undefined) return;
     const stats = new SegmentSummaryBuilder(segment.baseOffset);
-    try {
-      const scanner = new SegmentScanner(file, {
-        segment: segment.baseOffset,
-        depth: 'contents',
-        fromOffset: this.#nextOffset,
-        size: segment.openError === undefined ? Math.min(segment.size, file.size()) : file.size(),
-      });
-      for (let read = 0; ; read = scanner.readBytes) {
-        const step = scanner.next();
-        if (step === 'end') break;
-        if (step === 'batch') {
-          const pending = this.#countBatch(scanner, stats);
-          if (pending !== undefined) await pending;
-        }
-        if (step === 'corrupt' && isNewest && scanner.isAtGrowingEnd) break;
-        if (step === 'corrupt' || step === 'found') {
-          this.#gaps.isAfterCorruption = true;
-          this.#recordCorruption(scanner, isNewest, step);
-        }
-        if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
+    const scanner = new SegmentScanner(file, {
+      segment: segment.baseOffset,
+      depth: 'contents',
+      fromOffset: this.#nextOffset,
+      size: segment.openError === undefined ? Math.min(segment.size, file.size()) : file.size(),
+    });
+    for (let read = 0; ; read = scanner.readBytes) {
+      const step = scanner.next();
+      if (step === 'end') break;
+      if (step === 'batch') {
+        const pending = this.#countBatch(scanner, stats);
+        if (pending !== undefined) await pending;
       }
-    } finally {
-      file.close();
+      if (step === 'corrupt' && isNewest && scanner.isAtGrowingEnd) break;
+      if (step === 'corrupt' || step === 'found') {
+        this.#gaps.isAfterCorruption = true;
+        this.#recordCorruption(scanner, isNewest, step);
+      }
+      if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
     }
     this.#segments.push(stats.build(segment.size));
   }

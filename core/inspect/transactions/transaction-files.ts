@@ -34,15 +34,11 @@ export async function visitTransactionIndex(
 ): Promise<boolean> {
   try {
     if (!disk.exists(path)) return true;
-    const file = disk.open(path, 'read');
-    try {
-      let count = 0;
-      for (const entry of iterateTransactionIndex(file)) {
-        visit(TXN_INDEX_ENTRY.read(entry), count * TXN_INDEX_ENTRY.size);
-        if (++count % ENTRIES_PER_YIELD === 0) await task.yieldIfDue();
-      }
-    } finally {
-      file.close();
+    using file = disk.open(path, 'read');
+    let count = 0;
+    for (const entry of iterateTransactionIndex(file)) {
+      visit(TXN_INDEX_ENTRY.read(entry), count * TXN_INDEX_ENTRY.size);
+      if (++count % ENTRIES_PER_YIELD === 0) await task.yieldIfDue();
     }
   } catch (error) {
     if (!isDiskError(error)) throw error;

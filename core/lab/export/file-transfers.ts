@@ -56,16 +56,12 @@ export class FileTransfers {
     const entry = this.#downloads.get(download);
     if (entry === undefined)
       throw labError('NO_SUCH_FILE', labMessage('lab.noDownload', { download }), 'hint.exportAgain');
-    const file = this.#disk.open(entry.path, 'read');
-    try {
-      const sizeBytes = file.size();
-      const bytes = Buffer.allocUnsafe(Math.max(0, Math.min(CHUNK_BYTES, sizeBytes - position)));
-      const chunk = bytes.subarray(0, file.read(position, bytes, 0, bytes.length));
-      const isLast = position + chunk.length >= sizeBytes;
-      return { position, base64: chunk.toString('base64'), sizeBytes, isLast };
-    } finally {
-      file.close();
-    }
+    using file = this.#disk.open(entry.path, 'read');
+    const sizeBytes = file.size();
+    const bytes = Buffer.allocUnsafe(Math.max(0, Math.min(CHUNK_BYTES, sizeBytes - position)));
+    const chunk = bytes.subarray(0, file.read(position, bytes, 0, bytes.length));
+    const isLast = position + chunk.length >= sizeBytes;
+    return { position, base64: chunk.toString('base64'), sizeBytes, isLast };
   }
 
   /** Deletes an upload or a download. */

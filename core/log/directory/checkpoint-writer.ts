@@ -78,14 +78,10 @@ export class CheckpointWriter {
   }
 
   async #writeAndSync(path: string, text: string): Promise<void> {
-    const file = this.#disk.open(path, 'write');
-    try {
-      file.truncate(0);
-      file.write(0, Buffer.from(text));
-      await file.sync();
-    } finally {
-      file.close();
-    }
+    using file = this.#disk.open(path, 'write');
+    file.truncate(0);
+    file.write(0, Buffer.from(text));
+    await file.sync();
   }
 
   #format(name: CheckpointName): string {

@@ -86,17 +86,13 @@ export abstract class AbstractIndex {
   store(): void {
     const bytes = this.#bytes;
     if (bytes === undefined || this.#isStored) return;
-    const file = this.#disk.open(this.path, 'write');
-    try {
-      const from = this.#storedCount * this.entrySize;
-      const end = this.#count * this.entrySize;
-      if (end > from) file.write(from, bytes.subarray(from, end));
-      if (this.#fileSize > end) file.truncate(end);
-      this.#fileSize = end;
-      this.#storedCount = this.#count;
-    } finally {
-      file.close();
-    }
+    using file = this.#disk.open(this.path, 'write');
+    const from = this.#storedCount * this.entrySize;
+    const end = this.#count * this.entrySize;
+    if (end > from) file.write(from, bytes.subarray(from, end));
+    if (this.#fileSize > end) file.truncate(end);
+    this.#fileSize = end;
+    this.#storedCount = this.#count;
   }
 
   /** Frees the buffer unless it has unwritten changes. */

@@ -96,12 +96,8 @@ export class TransactionIndex {
   }
 
   #truncate(size: number): void {
-    const file = this.#disk.open(this.path, 'write');
-    try {
-      file.truncate(size);
-    } finally {
-      file.close();
-    }
+    using file = this.#disk.open(this.path, 'write');
+    file.truncate(size);
   }
 }
 

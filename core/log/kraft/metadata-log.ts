@@ -206,26 +206,22 @@ class MetadataLoader {
     allowsPartialBatch: boolean,
   ): Generator<{ batch: RecordBatch; position: number }> {
     this.#currentFile = name;
-    const file = this.#disk.open(`${this.#directory}/${name}`, 'read');
-    try {
-      const end = file.size();
-      const walker = new BatchWalker((position, target, length) => file.read(position, target, 0, length), {
-        position: 0,
-        end,
-        mode: 'contents',
-        contentsBytesMax: BATCH_BYTES_MAX,
-        reusesBuffer: true,
-      });
-      for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
-        const position = walker.getPosition(batch);
-        if (batch.size > BATCH_BYTES_MAX || !isIntact(batch))
-          throw new CorruptBatchError(position, 'corrupt batch');
-        yield { batch, position };
-      }
-      if (walker.nextPosition < end && !allowsPartialBatch)
-        throw new CorruptBatchError(walker.nextPosition, 'truncated batch');
-    } finally {
-      file.close();
+    using file = this.#disk.open(`${this.#directory}/${name}`, 'read');
+    const end = file.size();
+    const walker = new BatchWalker((position, target, length) => file.read(position, target, 0, length), {
+      position: 0,
+      end,
+      mode: 'contents',
+      contentsBytesMax: BATCH_BYTES_MAX,
+      reusesBuffer: true,
+    });
+    for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
+      const position = walker.getPosition(batch);
+      if (batch.size > BATCH_BYTES_MAX || !isIntact(batch))
+        throw new CorruptBatchError(position, 'corrupt batch');
+      yield { batch, position };
     }
+    if (walker.nextPosition < end && !allowsPartialBatch)
+      throw new CorruptBatchError(walker.nextPosition, 'truncated batch');
   }
 }

@@ -284,21 +284,16 @@ function completeSwap(disk: Disk, directory: string): void {
 }
 
 function readEndOffset(disk: Disk, { path, baseOffset }: SegmentFileEntry): number {
-  const file = disk.open(path, 'read');
-  try {
-    const walker = new BatchWalker((position, target, length) => file.read(position, target, 0, length), {
-      position: 0,
-      end: file.size(),
-      mode: 'headers',
-      reusesBuffer: true,
-    });
-    let end = baseOffset;
-    for (let batch = walker.next(); batch !== undefined; batch = walker.next())
-      end = getLastOffset(batch) + 1;
-    return end;
-  } finally {
-    file.close();
-  }
+  using file = disk.open(path, 'read');
+  const walker = new BatchWalker((position, target, length) => file.read(position, target, 0, length), {
+    position: 0,
+    end: file.size(),
+    mode: 'headers',
+    reusesBuffer: true,
+  });
+  let end = baseOffset;
+  for (let batch = walker.next(); batch !== undefined; batch = walker.next()) end = getLastOffset(batch) + 1;
+  return end;
 }
 
 function listSegmentFiles(disk: Disk, directory: string): SegmentFileEntry[] {

@@ -308,10 +308,6 @@ export class LogSegment {
 }
 
 function createEmptyFile(disk: Disk, path: string): void {
-  const file = disk.open(path, 'write');
-  try {
-    file.truncate(0);
-  } finally {
-    file.close();
-  }
+  using file = disk.open(path, 'write');
+  file.truncate(0);
 }

@@ -103,6 +103,10 @@ class NodeDiskFile implements DiskFile {
     this.#isClosed = true;
     closeSync(this.#fd);
   }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
 }
 
 /** A `Disk` backed by the local file system. */

@@ -47,18 +47,14 @@ export async function extractLogs(
   const { disk, task } = archive;
   const root = `${folder}/${ROOT_NAME}`;
   disk.makeDirectory(root);
-  const file = disk.open(archive.path, 'read');
-  try {
-    const writer = new EntryWriter(
-      archive,
-      root,
-      archive.extractedBytesMax ?? getExtractedBytesMax(file.size()),
-    );
-    const isZip = readMagic(file) === MAGIC.zip;
-    await (isZip ? extractZip : extractTar)(archive, file, writer);
-  } finally {
-    file.close();
-  }
+  using file = disk.open(archive.path, 'read');
+  const writer = new EntryWriter(
+    archive,
+    root,
+    archive.extractedBytesMax ?? getExtractedBytesMax(file.size()),
+  );
+  const isZip = readMagic(file) === MAGIC.zip;
+  await (isZip ? extractZip : extractTar)(archive, file, writer);
   return { root, path: await resolveLogPath(createSourceDisk(disk, root), root, task) };
 }
 
@@ -166,12 +162,8 @@ class EntryWriter {
       const key = this.#directories.has(name) ? 'zip.fileAndDirectory' : 'zip.duplicate';
       throw new InvalidSnapshotError(zipMessage(key, { name: quoteName(name) }));
     }
-    const file = disk.open(path, 'write');
-    try {
-      await this.#writeSparse(file, chunks);
-    } finally {
-      file.close();
-    }
+    using file = disk.open(path, 'write');
+    await this.#writeSparse(file, chunks);
   }
 
   /** Counts the directories of an entry. The disk decides whether one is already a file, because it may ignore case. */

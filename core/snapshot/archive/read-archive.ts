@@ -184,7 +184,7 @@ async function withArchive<T>(
   use: (reader: ZipReader, sums: ReadonlyMap<string, string>) => Promise<T>,
 ): Promise<T> {
   const { disk, codecs, path, task } = archive;
-  const file = disk.open(path, 'read');
+  using file = disk.open(path, 'read');
   try {
     const bytesMax = archive.extractedBytesMax ?? getExtractedBytesMax(file.size());
     const yieldIfDue = async (): Promise<void> => task.yieldIfDue();
@@ -202,8 +202,6 @@ async function withArchive<T>(
     if (isDiskError(error) && error.code === 'EISDIR')
       throw new InvalidSnapshotError(describeDiskError(error));
     throw error;
-  } finally {
-    file.close();
   }
 }
 

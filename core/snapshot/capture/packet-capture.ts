@@ -265,22 +265,18 @@ export async function* readPackets(
   task: YieldingTask,
 ): AsyncGenerator<Buffer, void> {
   if (!disk.stat(path)?.isFile) return;
-  const file = disk.open(path, 'read');
-  try {
-    const size = file.size();
-    const header = Buffer.alloc(PCAP_RECORD_HEADER_SIZE);
-    for (let position = PCAP_FILE_HEADER_SIZE, count = 1; position + header.length <= size; count++) {
-      if (count > PACKETS_MAX)
-        throw new InvalidSnapshotError(snapshotMessage('snapshot.tooManyPackets', { max: PACKETS_MAX }));
-      position += file.read(position, header, 0, header.length);
-      const length = header.readUInt32LE(8);
-      if (length > SNAP_LENGTH || position + length > size) return;
-      const packet = Buffer.alloc(length);
-      position += file.read(position, packet, 0, length);
-      yield packet;
-      await task.yieldIfDue();
-    }
-  } finally {
-    file.close();
+  using file = disk.open(path, 'read');
+  const size = file.size();
+  const header = Buffer.alloc(PCAP_RECORD_HEADER_SIZE);
+  for (let position = PCAP_FILE_HEADER_SIZE, count = 1; position + header.length <= size; count++) {
+    if (count > PACKETS_MAX)
+      throw new InvalidSnapshotError(snapshotMessage('snapshot.tooManyPackets', { max: PACKETS_MAX }));
+    position += file.read(position, header, 0, header.length);
+    const length = header.readUInt32LE(8);
+    if (length > SNAP_LENGTH || position + length > size) return;
+    const packet = Buffer.alloc(length);
+    position += file.read(position, packet, 0, length);
+    yield packet;
+    await task.yieldIfDue();
   }
 }

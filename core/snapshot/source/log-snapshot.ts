@@ -129,19 +129,15 @@ export function mapMissingFileError(error: unknown, path: string): unknown {
  * @throws {SnapshotChangedError} If the file was removed or truncated.
  */
 export function* readPrefix(disk: Disk, path: string, sizeBytes: number): Generator<Buffer, void> {
-  const file = openSourceFile(disk, path);
-  try {
-    const chunk = Buffer.allocUnsafe(Math.min(CHUNK_SIZE, sizeBytes));
-    for (let done = 0; done < sizeBytes;) {
-      const bytesRead = file.read(done, chunk, 0, Math.min(chunk.length, sizeBytes - done));
-      if (bytesRead === 0) {
-        throw new SnapshotChangedError(snapshotMessage('snapshot.sourceTruncated', { path }));
-      }
-      done += bytesRead;
-      yield chunk.subarray(0, bytesRead);
+  using file = openSourceFile(disk, path);
+  const chunk = Buffer.allocUnsafe(Math.min(CHUNK_SIZE, sizeBytes));
+  for (let done = 0; done < sizeBytes;) {
+    const bytesRead = file.read(done, chunk, 0, Math.min(chunk.length, sizeBytes - done));
+    if (bytesRead === 0) {
+      throw new SnapshotChangedError(snapshotMessage('snapshot.sourceTruncated', { path }));
     }
-  } finally {
-    file.close();
+    done += bytesRead;
+    yield chunk.subarray(0, bytesRead);
   }
 }
 

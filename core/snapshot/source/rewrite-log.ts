@@ -145,35 +145,31 @@ async function rewriteSegment(
     }
     [pending, writtenBytes] = [[], sizeBytes];
   };
-  const file = disk.open(original, 'read');
-  try {
-    const scanner = new SegmentScanner(file, {
-      segment: baseOffset,
-      depth: 'contents',
-      chunkSize: SMALL_CHUNK_SIZE,
-    });
-    const { head } = scanner;
-    let omittedBytes = file.size();
-    for (let step = scanner.next(); step !== 'end'; step = scanner.next()) {
-      await task.yieldIfDue(step === 'batch' ? head.size : 0);
-      const batch = step === 'batch' ? await tryRewriteCurrent(scanner, rewriteBatch) : undefined;
-      if (batch === undefined) continue;
-      omittedBytes -= head.size;
-      if (batch === null) continue;
-      if (sizeBytes + batch.length > SEGMENT_BYTES_MAX) {
-        flush();
-        [baseOffset, writtenBytes, sizeBytes] = [head.baseOffset, 0, 0];
-      }
-      pending.push(batch);
-      sizeBytes += batch.length;
-      if (sizeBytes - writtenBytes >= WRITE_BYTES_MIN) flush();
+  using file = disk.open(original, 'read');
+  const scanner = new SegmentScanner(file, {
+    segment: baseOffset,
+    depth: 'contents',
+    chunkSize: SMALL_CHUNK_SIZE,
+  });
+  const { head } = scanner;
+  let omittedBytes = file.size();
+  for (let step = scanner.next(); step !== 'end'; step = scanner.next()) {
+    await task.yieldIfDue(step === 'batch' ? head.size : 0);
+    const batch = step === 'batch' ? await tryRewriteCurrent(scanner, rewriteBatch) : undefined;
+    if (batch === undefined) continue;
+    omittedBytes -= head.size;
+    if (batch === null) continue;
+    if (sizeBytes + batch.length > SEGMENT_BYTES_MAX) {
+      flush();
+      [baseOffset, writtenBytes, sizeBytes] = [head.baseOffset, 0, 0];
     }
-    if (scanner.ioError !== undefined) throw scanner.ioError;
-    if (sizeBytes > 0 || !isFilter) flush();
-    return scanner.corruption === null ? 0 : omittedBytes;
-  } finally {
-    file.close();
+    pending.push(batch);
+    sizeBytes += batch.length;
+    if (sizeBytes - writtenBytes >= WRITE_BYTES_MIN) flush();
   }
+  if (scanner.ioError !== undefined) throw scanner.ioError;
+  if (sizeBytes > 0 || !isFilter) flush();
+  return scanner.corruption === null ? 0 : omittedBytes;
 }
 
 /** Returns the scanner's current batch, rewritten, or undefined if its records cannot be decoded. */
@@ -196,15 +192,11 @@ export async function copyFile(
   file: SnapshotFile,
   path: string,
 ): Promise<void> {
-  const target = disk.open(path, 'write');
-  try {
-    let position = 0;
-    for (const chunk of file.contents()) {
-      target.write(position, chunk);
-      position += chunk.length;
-      await task.yieldIfDue();
-    }
-  } finally {
-    target.close();
+  using target = disk.open(path, 'write');
+  let position = 0;
+  for (const chunk of file.contents()) {
+    target.write(position, chunk);
+    position += chunk.length;
+    await task.yieldIfDue();
   }
 }

@@ -98,14 +98,10 @@ async function walkSegment(
 
 /** Yields a segment's batches as log recovery reads them. `SegmentScanner` would reject offsets that a broker accepts. */
 function* readSegment(disk: Disk, { path, size }: SegmentFile) {
-  const file = openSourceFile(disk, path);
-  try {
-    const readAt = (at: number, target: Buffer, length: number): number => file.read(at, target, 0, length);
-    const walker = new BatchWalker(readAt, { position: 0, end: size, mode: 'contents', reusesBuffer: true });
-    for (let batch = walker.next(); batch !== undefined; batch = walker.next()) yield { batch, readAt };
-  } finally {
-    file.close();
-  }
+  using file = openSourceFile(disk, path);
+  const readAt = (at: number, target: Buffer, length: number): number => file.read(at, target, 0, length);
+  const walker = new BatchWalker(readAt, { position: 0, end: size, mode: 'contents', reusesBuffer: true });
+  for (let batch = walker.next(); batch !== undefined; batch = walker.next()) yield { batch, readAt };
 }
 
 class SummaryBuilder {

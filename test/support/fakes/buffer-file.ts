@@ -31,4 +31,8 @@ export class BufferFile implements DiskFile {
   close(): void {
     // No resources to release.
   }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
 }

@@ -125,4 +125,8 @@ class FailingFile implements DiskFile {
   close(): void {
     this.#file.close();
   }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
 }

@@ -108,16 +108,12 @@ export class RecordLists {
   }
 
   async #write(id: string, records: readonly ListRecord[]): Promise<void> {
-    const file = this.#platform.disk.open(this.#toPath(id), 'write');
-    try {
-      for (let from = 0; from < records.length; from += RECORDS_PER_WRITE) {
-        const lines = records.slice(from, from + RECORDS_PER_WRITE).map(formatListLine);
-        await file.writeAsync(file.size(), Buffer.from(lines.join('')));
-      }
-      await file.sync();
-    } finally {
-      file.close();
+    using file = this.#platform.disk.open(this.#toPath(id), 'write');
+    for (let from = 0; from < records.length; from += RECORDS_PER_WRITE) {
+      const lines = records.slice(from, from + RECORDS_PER_WRITE).map(formatListLine);
+      await file.writeAsync(file.size(), Buffer.from(lines.join('')));
     }
+    await file.sync();
   }
 
   #remove(id: string): void {

@@ -37,9 +37,7 @@ const rowCache = new WeakMap<BatchView, readonly RecordRow[]>();
 
 /** Returns a row per loaded record in offset order. A batch emptied by compaction has no rows. */
 export function getRecordRows(batch: BatchView): readonly RecordRow[] {
-  const rows = rowCache.get(batch) ?? createRecordRows(batch);
-  rowCache.set(batch, rows);
-  return rows;
+  return rowCache.getOrInsertComputed(batch, createRecordRows);
 }
 
 function createRecordRows(batch: BatchView): readonly RecordRow[] {
