@@ -77,7 +77,7 @@ test.each([
 
 test('a guard that cannot be removed causes an error that names it', () => {
   leaveGuard(3_600_000);
-  stubBuiltin(fs, 'unlinkSync');
+  stubBuiltin(fs, 'rmSync');
   expect(() => acquireLock(file)).toThrow('.lock.guard; delete that file');
 });
 
@@ -107,7 +107,7 @@ test('a lock is released even if its file cannot be changed', () => {
 
 test('a lock file that cannot be deleted is emptied on release', () => {
   const lock = acquireLock(file);
-  stubBuiltin(fs, 'unlinkSync').mockImplementation(() => {
+  stubBuiltin(fs, 'rmSync').mockImplementation(() => {
     throw Object.assign(new Error('permission denied'), { code: 'EACCES' });
   });
   lock.release();
