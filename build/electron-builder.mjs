@@ -55,7 +55,12 @@ export function createPackageConfig(electron, dist) {
     artifactName: '${name}-${version}-${os}-${arch}.${ext}',
     extraMetadata: { homepage: getHomepage(process.env) },
     directories: { output: 'release', buildResources: 'build/resources' },
-    files: [{ from: dist, to: 'dist', filter: ['**/*', '!**/*.map', '!.built-from'] }, 'LICENSE', 'NOTICE'],
+    files: [
+      'package.json',
+      'LICENSE',
+      'NOTICE',
+      { from: dist, to: 'dist', filter: ['**/*', '!**/*.map', '!.built-from'] },
+    ],
     // The operating system and other programs cannot read inside the asar archive. Electron's child processes can.
     asarUnpack: ['**/*.node', '**/dist/sample/**', '**/dist/examples/**', '**/dist/THIRD-PARTY-NOTICES.txt'],
     npmRebuild: false,

@@ -26,15 +26,17 @@ The other options are those of "fencepost lab":
 /** npm changes to the package's folder, but relative paths refer to the folder it was called in. */
 const cwd = process.env.INIT_CWD ?? process.cwd();
 
-/** Runs the application with the options of `fencepost lab`, plus `--browser`. Returns its exit status. */
-export async function launch(args) {
+/** Runs the application with the options of `fencepost lab`, plus `--browser`. Electron opens the folder `application`. Returns the exit status. */
+export async function launch(args, application = ROOT) {
   const labArgs = args.filter((argument) => argument !== '--browser');
   const isHelp = args.includes('--help') || args.includes('-h');
   if (isHelp) console.log(HELP);
   if (isHelp || args.includes('--browser')) return runInBrowser(labArgs);
   const electron = hasDisplay() ? await findElectron() : { reason: 'there is no display' };
   const { status, reason } =
-    electron.executable === undefined ? electron : await runDesktop(electron.executable, labArgs);
+    electron.executable === undefined
+      ? electron
+      : await runDesktop(electron.executable, application, labArgs);
   if (reason === undefined) return status;
   console.log(
     `No desktop window: ${reason}. Open the address below in a browser ("npm start -- --browser" goes there directly).`,
@@ -55,14 +57,14 @@ async function runInBrowser(args) {
 }
 
 /** Returns the exit `status`, or a `reason` if Electron failed before its window connected to the lab. */
-async function runDesktop(executable, args) {
+async function runDesktop(executable, application, args) {
   const token = randomUUID();
   // Terminals inside Electron-based editors can pass on ELECTRON_RUN_AS_NODE, which turns Electron into plain Node.
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: undefined, FENCEPOST_STARTED_TOKEN: token };
   // Chromium cannot run its sandbox as root. For any other user the sandbox is never disabled.
   const sandbox = process.platform === 'linux' && process.getuid() === 0 ? ['--no-sandbox'] : [];
   try {
-    const child = spawn(executable, [...sandbox, ROOT, ...attachUrlValues(args)], {
+    const child = spawn(executable, [...sandbox, application, ...attachUrlValues(args)], {
       // On Linux, Chromium uses file descriptor 3.
       stdio: ['ignore', 'inherit', 'pipe', ...(process.platform === 'linux' ? ['ignore'] : []), 'ipc'],
       cwd,

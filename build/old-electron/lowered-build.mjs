@@ -1,5 +1,5 @@
-/** Lets the desktop and package tests run on a machine that can get only an old Electron. The shipped build needs the one in package.json. */
-import { execFileSync } from 'node:child_process';
+/** Lets the tests run the desktop application on a machine that can get only an old Electron. The shipped build needs the one in package.json. */
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { findInstalledElectron } from '../lib/electron.mjs';
@@ -15,14 +15,17 @@ const read = (file) => fs.readFileSync(file, 'utf8');
 function isOld(executable) {
   const { devDependencies } = JSON.parse(read(path.join(ROOT, 'package.json')));
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' };
-  const version = execFileSync(executable, ['-p', 'process.versions.electron'], { env, encoding: 'utf8' });
+  const { stdout: version } = spawnSync(executable, ['-p', 'process.versions.electron'], {
+    env,
+    encoding: 'utf8',
+  });
   return Number.parseInt(version, 10) < Number.parseInt(devDependencies.electron, 10);
 }
 
 /** Returns the folder with the package.json and the dist/ that the installed Electron can run. Fencepost must have been built. */
 export async function prepareApplication() {
-  const executable = findInstalledElectron();
-  if (executable === undefined || !isOld(executable)) return ROOT;
+  const executable = process.env.ELECTRON_OVERRIDE_DIST_PATH && findInstalledElectron();
+  if (!executable || !isOld(executable)) return ROOT;
   const polyfills = `(() => {\n${read(path.join(import.meta.dirname, 'polyfills.cjs'))}})();\n`;
   const stampFile = path.join(LOWERED, '.lowered-from');
   const stamp = read(path.join(ROOT, 'dist', '.built-from')) + read(import.meta.filename) + polyfills;
