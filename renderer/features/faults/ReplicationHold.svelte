@@ -17,7 +17,7 @@
 
 <Button
   size="small"
-  name={active ? 'releaseReplication' : 'holdReplication'}
+  name={active ? `releaseReplication-${active.id}` : 'holdReplication'}
   disabled={cursor.isPast}
   isPressed={active !== undefined}
   title={t('fault.hint.replication')}

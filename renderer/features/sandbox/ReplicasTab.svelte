@@ -64,7 +64,7 @@
   {const isUp = $derived(isPaused || state === 'running')}
   <Button
     size="small"
-    name="{isUp ? 'killBroker' : 'startBroker'}-{nodeId}"
+    name="{isUp ? 'crashBroker' : 'startBroker'}-{nodeId}"
     icon={isUp ? Skull : Play}
     disabled={cursor.isPast}
     isBusy={state === 'starting' || state === 'stopping'}
@@ -74,7 +74,7 @@
   </Button>
   <Button
     size="small"
-    name="{isPaused ? 'resumeBroker' : 'pauseBroker'}-{nodeId}"
+    name={isPaused ? `resumeBroker-${nodeId}` : undefined}
     icon={isPaused ? Play : Pause}
     disabled={!isUp || cursor.isPast}
     onclick={() => run(isPaused ? 'broker.resume' : 'broker.pause', nodeId)}

@@ -1,15 +1,18 @@
 import { expect } from 'vitest';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import {
+  actOnMessage,
   type CallLab,
   getControlName,
   performAction,
-  type SandboxAction,
 } from '../../../renderer/features/sandbox/next/sandbox-action.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../renderer/features/sandbox/producer/producer-form.ts';
 import { formatAction, formatProgress } from '../../../renderer/features/sandbox/recipes/format-progress.ts';
-import type { RecipeProgress } from '../../../renderer/features/sandbox/recipes/recipe-progress.ts';
+import type {
+  RecipeAction,
+  RecipeProgress,
+} from '../../../renderer/features/sandbox/recipes/recipe-progress.ts';
 import {
   endRun,
   type RecipeRun,
@@ -17,6 +20,7 @@ import {
   startRun,
 } from '../../../renderer/features/sandbox/recipes/recipe-run.ts';
 import type { Recipe } from '../../../renderer/features/sandbox/recipes/recipes.ts';
+import { actOnLog } from '../../../renderer/features/sandbox/recipes/storage-recipes.ts';
 import { createTranslator } from '../../../renderer/i18n/messages.svelte.ts';
 import type { StepLab } from '../lab/step-lab.ts';
 
@@ -109,14 +113,17 @@ export class RecipeUser {
     const { brokers } = await this.call('lab.describe', null);
     const { waiting = [] } = (await this.call('diagrams.system', {}))?.protocol ?? {};
     const { process, producer } = this.run;
-    const actions: SandboxAction[] = [
-      ...waiting.map((message) => ({ name: 'deliver', message }) as const),
-      ...waiting.flatMap((message) => (message.canTimeOut ? ({ name: 'timeOut', message } as const) : [])),
-      ...rules.map(({ id }) => ({ name: 'clearFault', faultId: id }) as const),
-      ...(stepping.isOn ? [] : (['startStepping', 'rollSegment', 'cleanLog'] as const)).map((name) => ({
-        name,
-        process,
-      })),
+    const exclusive = { process: process.id, isExclusive: true };
+    const unstepped: RecipeAction[] = [
+      { name: 'startStepping', process, call: 'faults.startStepping', input: exclusive },
+      actOnLog('rollSegment', process),
+      actOnLog('cleanLog', process),
+    ];
+    const actions: RecipeAction[] = [
+      ...waiting.map((message) => actOnMessage('deliver', message)),
+      ...waiting.flatMap((message) => (message.canTimeOut ? actOnMessage('timeOut', message) : [])),
+      ...rules.map(({ id }) => ({ name: 'clearFault', call: 'faults.remove', input: { id } }) as const),
+      ...(stepping.isOn ? [] : unstepped),
     ];
     const offers = [
       ...processes.flatMap((each) => this.#listCardOffers(each)),
@@ -159,13 +166,13 @@ export class RecipeUser {
   }
 
   #listCardOffers(process: ProcessView): Offer[] {
-    const { id, availableCommands, state, role } = process;
+    const { id, clientId, availableCommands, state, role } = process;
     const canSend = availableCommands.includes('send');
     const names = [
       ...availableCommands.filter((name) => name !== 'begin'),
       ...(canSend ? (['sendTombstone'] as const) : []),
-      ...(role === 'consumer' ? [] : (['loseResponse', 'loseRequest'] as const)),
     ];
+    const faults = role === 'consumer' ? [] : (['loseResponse', 'loseRequest'] as const);
     const others = [
       ...availableCommands.filter((name) => name === 'begin'),
       ...(canSend ? (['startAuto', 'flush'] as const) : []),
@@ -173,7 +180,15 @@ export class RecipeUser {
     ];
     const input = { process: id };
     return [
-      ...names.map((name) => this.#toOffer({ name, process })),
+      ...names.map((name) => this.#toOffer({ name, process, call: `producers.${name}`, input })),
+      ...faults.map((kind) =>
+        this.#toOffer({
+          name: kind,
+          process,
+          call: 'faults.add',
+          input: { match: { api: 'Produce', clientId }, action: { kind } },
+        }),
+      ),
       // A stepped flush waits for its messages.
       ...others.map(
         (name): Offer => [
@@ -184,12 +199,12 @@ export class RecipeUser {
     ];
   }
 
-  readonly #toOffer = (action: SandboxAction): Offer => [
-    'message' in action ? formatAction(action, 1, en.t) : getControlName(action),
+  readonly #toOffer = (action: RecipeAction): Offer => [
+    action.message ? formatAction(action, 1, en.t) : getControlName(action),
     () => this.#perform(action),
   ];
 
-  async #perform(action: SandboxAction): Promise<void> {
+  async #perform(action: RecipeAction): Promise<void> {
     const result = performAction(this.call, action);
     if (action.name === 'commit' || action.name === 'abort') result.catch(() => undefined);
     else await this.#lab.sim.settle(result).catch((error) => this.fail(String(error)));

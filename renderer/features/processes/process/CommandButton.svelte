@@ -13,7 +13,7 @@
     /** Defaults to whether the process lists the command as available. */
     readonly isEnabled?: boolean | undefined;
     /** The name by which it can be highlighted. */
-    readonly name?: string;
+    readonly name?: string | undefined;
     readonly icon?: Icon;
     readonly title?: string | undefined;
     /** Called before the command is sent. */

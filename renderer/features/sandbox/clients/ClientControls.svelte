@@ -94,7 +94,7 @@
       {action}
       {isEnabled}
       {title}
-      name="{action}-{process.id}"
+      name={action === 'flush' ? undefined : `${action}-${process.id}`}
       onRun={() => selectSender(action)}
     />
   {/if}

@@ -3,12 +3,7 @@ import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
 import type { Highlight } from '../../../ui/controls/highlight.ts';
 import type { RecipeProgress } from '../recipes/recipe-progress.ts';
-import {
-  type ClientAction,
-  type ControlAction,
-  getControlName,
-  type SandboxAction,
-} from './sandbox-action.ts';
+import { actOnMessage, type ControlAction, getControlName, type SandboxAction } from './sandbox-action.ts';
 
 /** The present of the sandbox. */
 export interface Situation {
@@ -30,25 +25,24 @@ export interface NextAction extends Highlight {
 
 /** Returns the highlight of a dark button, with a ring around the control that does the same. */
 export function highlight(primary: string, action: ControlAction | undefined): Highlight {
-  const message = action && 'message' in action ? action.message : undefined;
-  return { primary, ring: action && getControlName(action), message };
+  return { primary, ring: action && getControlName(action), message: action?.message };
 }
 
 /** Returns the recipe's step; otherwise the oldest waiting message; otherwise the selected card's suggestion. */
 export function chooseNextAction({ progress, waiting, isDown, hasClients, process }: Situation): NextAction {
   const lead = (primary: string, action?: SandboxAction) => ({ ...highlight(primary, action), action });
   if (progress?.status === 'running') return lead('recipeStep', progress.action);
-  if (waiting[0]) return lead('deliverNext', { name: 'deliver', message: waiting[0] });
+  if (waiting[0]) return lead('deliverNext', actOnMessage('deliver', waiting[0]));
   if (isDown) return { primary: 'startBrokers' };
   // A suggestion would compete with the recipe's result.
   if (progress !== null) return {};
   if (!hasClients) return { primary: 'add-producer' };
   const name = process && suggestCommand(process);
-  return { primary: name && getControlName({ name, process }) };
+  return { primary: name && `${name}-${process.id}` };
 }
 
 /** Returns the command with which a process continues, if any. A restart of a replaced process would fence its successor. */
-export function suggestCommand(process: ProcessView): ClientAction['name'] | undefined {
+export function suggestCommand(process: ProcessView): ProcessView['availableCommands'][number] | undefined {
   const { state, heldEpoch, clientState, availableCommands, transactionVersion, timedOutCall } = process;
   const isReplaced = heldEpoch?.standing === 'replaced';
   if (state === 'dead') return isReplaced ? undefined : 'restart';

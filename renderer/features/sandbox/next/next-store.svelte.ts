@@ -17,7 +17,7 @@ export class NextStore {
   readonly #rerun = useRerun();
   readonly #labWindow: LabWindow;
   /** The actions whose calls have not returned, by control. A stepped commit stays here while its messages are delivered. */
-  readonly #running = new SvelteMap<string | undefined, SandboxAction['name']>();
+  readonly #running = new SvelteMap<string | undefined, SandboxAction>();
   #wasJustPressed = $state(false);
 
   constructor(labWindow: LabWindow) {
@@ -30,7 +30,7 @@ export class NextStore {
     if (workspace !== 'sandbox' || cursor.isPast || this.#recipes.starting) return {};
     if (this.#sandbox.known === null || (this.#recipes.run && this.#recipes.progress.known === null))
       return {};
-    if (this.#rerun.view) return highlight('recipeStep', this.#rerun.equalAction);
+    if (this.#rerun.view) return highlight('recipeStep', this.#rerun.action);
     const { stepping, selectedId, process } = this.#sandbox;
     return chooseNextAction({
       progress: this.#recipes.progress.value,
@@ -54,8 +54,8 @@ export class NextStore {
 
   /** Whether the previous press is still taking effect. Only an experiment keeps another press for later. */
   get isBusy(): boolean {
-    // Between this action's two calls, the ring is already on the second control.
-    if ([...this.#running.values()].includes('rollAndClean')) return true;
+    // Between an action's two calls, the ring is already on the second control.
+    if ([...this.#running.values()].some(({ followUp }) => followUp)) return true;
     return this.#wasJustPressed || this.#rerun.isBusy || this.#running.has(this.choice.ring);
   }
 
@@ -66,7 +66,7 @@ export class NextStore {
     this.#wasJustPressed = true;
     setTimeout(() => (this.#wasJustPressed = false), DOUBLE_PRESS_MS);
     if (action === undefined) return this.#rerun.play();
-    this.#running.set(ring, action.name);
+    this.#running.set(ring, action);
     // The user may just have done the same with the ringed control.
     await this.#recipes.progress.reload();
     if (this.choice.ring === ring) await this.#perform(action);
@@ -78,11 +78,12 @@ export class NextStore {
     const { session } = this.#labWindow;
     const { stepping } = this.#sandbox;
     if (this.#recipes.isRunning) this.#recipes.showClient();
-    if ('message' in action) return stepping.apply(action.name, action.message);
+    const { name, process, message } = action;
+    if (message) return stepping.apply(action);
     // The card explains a call that ends with its process.
-    if (action.name === 'commit' || action.name === 'abort')
-      return this.#labWindow.runProcessAction(action.process.id, action.name);
-    const saved = 'process' in action ? this.#sandbox.saveRecords(action.process.id) : Promise.resolve();
+    if (process && (name === 'commit' || name === 'abort'))
+      return this.#labWindow.runProcessAction(process.id, name);
+    const saved = process ? this.#sandbox.saveRecords(process.id) : Promise.resolve();
     return stepping.show(saved.then(() => performAction(session.call.bind(session), action)));
   }
 }

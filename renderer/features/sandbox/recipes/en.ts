@@ -64,7 +64,7 @@ export const recipesEn = {
   'recipe.action.holdReplication': 'Hold the replication',
   'recipe.action.releaseReplication': 'Release the replication',
   'recipe.action.clearFault': 'Clear the fault',
-  'recipe.action.killBroker': 'Kill broker {nodeId}',
+  'recipe.action.crashBroker': 'Kill broker {nodeId}',
   'recipe.action.startBroker': 'Start broker {nodeId}',
   'recipe.action.resumeBroker': 'Resume broker {nodeId}',
   'recipe.action.startBrokers': 'Start {count, plural, one {the broker} other {the brokers}}',

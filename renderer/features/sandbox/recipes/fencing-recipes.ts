@@ -1,5 +1,6 @@
 /** The progress of the recipes about fencing. */
 import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
+import { actOnMessage } from '../next/sandbox-action.ts';
 import {
   command,
   deliver,
@@ -110,8 +111,7 @@ export function followLateEndTxn(state: RecipeState): RecipeProgress {
   if (!late?.isAbandoned) {
     if (isInBroker(state)) return step('strayEnd');
     if (ended || isPrepared(state)) return miss('noLateEndTxn');
-    if (late?.canTimeOut && process.state === 'running')
-      return step('delay', { name: 'timeOut', message: late });
+    if (late?.canTimeOut && process.state === 'running') return step('delay', actOnMessage('timeOut', late));
     return startSteppedCall('holdEndTxn', 'commit', state);
   }
   const other = waiting.find((each) => each !== late);
@@ -137,7 +137,9 @@ function startSteppedCall(
     return deliver(waiting[0].api === 'EndTxn' ? reason : 'inTheWay', waiting[0]);
   if (isPrepared(state) && !waiting[0]) return step(current);
   if (count < lanes.length) return openTransaction(opening, state) ?? command(opening, 'send', process);
-  return openTransaction(reason, state) ?? command(reason, isStepped ? name : 'startStepping', process);
+  const input = { process: process.id, isExclusive: true };
+  const turnOn = step(reason, { name: 'startStepping', process, call: 'faults.startStepping', input });
+  return openTransaction(reason, state) ?? (isStepped ? command(reason, name, process) : turnOn);
 }
 
 function isPrepared({ process }: RecipeState): boolean {

@@ -2,8 +2,7 @@
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { formatTitle } from '../../../drawings/system/message-cards.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
-import type { SandboxAction } from '../next/sandbox-action.ts';
-import type { RecipeProgress } from './recipe-progress.ts';
+import type { RecipeAction, RecipeProgress } from './recipe-progress.ts';
 import type { RecipeRun } from './recipe-run.ts';
 
 /** Returns the reason for the step, the result, or what happened instead. */
@@ -19,15 +18,13 @@ export function formatProgress(
 }
 
 /** Returns the label of a step's button. */
-export function formatAction(action: SandboxAction | undefined, brokerCount: number, t: Translate): string {
+export function formatAction(action: RecipeAction | undefined, brokerCount: number, t: Translate): string {
   if (action === undefined) return t('recipe.waiting');
-  return t(`recipe.action.${action.name}`, {
+  const { name, input, process, message } = action;
+  return t(`recipe.action.${name}`, {
     count: brokerCount,
-    ...('process' in action && { client: toProcessLabel(action.process.id) }),
-    ...('nodeId' in action && { nodeId: action.nodeId }),
-    ...('message' in action && {
-      message: formatTitle(action.message, t),
-      isRetry: String(action.message.isRetry),
-    }),
+    ...(process && { client: toProcessLabel(process.id) }),
+    ...(input && 'nodeId' in input && { nodeId: input.nodeId }),
+    ...(message && { message: formatTitle(message, t), isRetry: String(message.isRetry) }),
   });
 }

@@ -66,7 +66,7 @@ export const recipesKo: Record<keyof typeof recipesEn, string> = {
   'recipe.action.holdReplication': '복제 보류하기',
   'recipe.action.releaseReplication': '복제 보류 해제',
   'recipe.action.clearFault': '장애 해제하기',
-  'recipe.action.killBroker': '{nodeId}번 브로커 강제 종료',
+  'recipe.action.crashBroker': '{nodeId}번 브로커 강제 종료',
   'recipe.action.startBroker': '{nodeId}번 브로커 시작',
   'recipe.action.resumeBroker': '{nodeId}번 브로커 재개',
   'recipe.action.startBrokers': '{count, plural, =1 {브로커} other {모든 브로커}} 시작하기',

@@ -6,12 +6,15 @@ import type { BrokerView, LaneView, ProcessView } from '#core/lab-api/views/lab-
 import type { MomentView, NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import type { ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
 import type { ProtocolView, WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
-import type { ClientAction, SandboxAction } from '../next/sandbox-action.ts';
+import { actOnMessage, type SandboxAction } from '../next/sandbox-action.ts';
 import type { recipesEn } from './en.ts';
 
 type Suffix<Key, Prefix extends string> = Key extends `${Prefix}${infer Name}` ? Name : never;
 type Reason = Suffix<keyof typeof recipesEn, 'recipe.why.'>;
 type Cause = Suffix<keyof typeof recipesEn, 'recipe.missed.'>;
+
+/** An action whose button has a text. */
+export type RecipeAction = SandboxAction<Suffix<keyof typeof recipesEn, 'recipe.action.'>>;
 
 /** The recorded state of a recipe's clients and topic. `waiting` has only the messages of those clients. */
 export interface RecipeState extends Pick<ProtocolView, 'waiting' | 'retries'> {
@@ -36,7 +39,7 @@ export interface RecipeState extends Pick<ProtocolView, 'waiting' | 'retries'> {
 export interface RecipeStep {
   readonly status: 'running';
   readonly reason: Reason;
-  readonly action: SandboxAction | undefined;
+  readonly action: RecipeAction | undefined;
 }
 
 /** The result that a recipe promises, with the recorded values that show it. */
@@ -48,18 +51,22 @@ export interface RecipeResult {
 
 export type RecipeProgress = RecipeStep | RecipeResult | { readonly status: 'missed'; readonly cause: Cause };
 
-export function step(reason: Reason, action?: SandboxAction): RecipeStep {
+export function step(reason: Reason, action?: RecipeAction): RecipeStep {
   return { status: 'running', reason, action };
 }
 
 /** Returns a step that acts on a client. */
-export function command(reason: Reason, name: ClientAction['name'], process: ProcessView): RecipeStep {
-  return step(reason, { name, process });
+export function command(
+  reason: Reason,
+  name: Suffix<RecipeAction['call'], 'producers.'> & RecipeAction['name'],
+  process: ProcessView,
+): RecipeStep {
+  return step(reason, { name, process, call: `producers.${name}`, input: { process: process.id } });
 }
 
 /** Returns a step that delivers a message or, without one, waits. */
 export function deliver(reason: Reason, message: WaitingMessage | undefined): RecipeStep {
-  return step(reason, message && { name: 'deliver', message });
+  return step(reason, message && actOnMessage('deliver', message));
 }
 
 export function miss(cause: Cause): RecipeProgress {

@@ -162,7 +162,8 @@ function findProgress(recipe: Recipe, state: RecipeState): RecipeProgress {
   const progress = recipe.follow(state);
   if (progress.status !== 'running') return progress;
   const foreign = rules.find((rule) => !isOwnRule(recipe, rule));
-  if (foreign) return step('otherFault', { name: 'clearFault', faultId: foreign.id });
+  if (foreign)
+    return step('otherFault', { name: 'clearFault', call: 'faults.remove', input: { id: foreign.id } });
   if (!recipe.isStepped && waiting[0]) return deliver('inTheWay', waiting[0]);
   const paused = instances.find((each) => each.state === 'paused' && (each !== process || !each.clientState));
   return paused ? command('notRunning', 'resume', paused) : progress;
@@ -170,7 +171,10 @@ function findProgress(recipe: Recipe, state: RecipeState): RecipeProgress {
 
 function startBrokers(brokers: RecipeState['brokers']): RecipeProgress {
   const isChanging = brokers.some(({ state }) => state === 'starting' || state === 'stopping');
-  return step('brokerDown', isChanging ? undefined : { name: 'startBrokers' });
+  return step(
+    'brokerDown',
+    isChanging ? undefined : { name: 'startBrokers', call: 'broker.start', input: null },
+  );
 }
 
 async function hasTopicChanged(call: CallLab, { recipe, process }: RecipeRun, partitionCount: number) {

@@ -1,5 +1,4 @@
 import { createContext, untrack } from 'svelte';
-import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { MomentView } from '#core/lab-api/views/moment-views.ts';
 import { isInspectTab } from '../../../app/areas.ts';
 import { LiveView, loadViews } from '../../../app/connection/live-view.svelte.ts';
@@ -60,10 +59,10 @@ export class RecipeStore {
     // Follow the steps from one client to another, but keep the user's selection otherwise.
     $effect(() => {
       if (labWindow.workspace !== 'sandbox') return;
-      const id = this.#actor?.id ?? followedId;
+      const id = this.#action?.process?.id ?? followedId;
       if (id !== followedId) untrack(() => this.showClient());
       followedId = id;
-      sandbox.stepping.requestedId = this.#action?.name === 'startStepping' ? id : undefined;
+      sandbox.stepping.requestedId = this.#action?.call === 'faults.startStepping' ? id : undefined;
     });
     $effect(() => {
       const { workspace, area } = labWindow;
@@ -113,12 +112,6 @@ export class RecipeStore {
   get #action(): SandboxAction | undefined {
     const progress = this.progress.value;
     return progress?.status === 'running' ? progress.action : undefined;
-  }
-
-  /** The client that the step acts on, if any. */
-  get #actor(): ProcessView | undefined {
-    const action = this.#action;
-    return action && 'process' in action ? action.process : undefined;
   }
 
   /** Opens the sandbox on a recipe. If that recipe is in progress, it continues. */
@@ -199,7 +192,7 @@ export class RecipeStore {
 
   /** Selects the client of the step, so that the picture shows its result. */
   showClient(): void {
-    const client = this.#actor ?? this.run?.process;
+    const client = this.#action?.process ?? this.run?.process;
     if (client === undefined) return;
     this.#sandbox.showClient(client);
     this.#sandbox.stepping.follow(client.id);

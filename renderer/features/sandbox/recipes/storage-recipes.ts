@@ -42,7 +42,7 @@ export function followSegments(state: RecipeState): RecipeProgress {
   // The marker is written after the producer has left its transaction.
   if (open && !process.openTransaction) return step('index');
   if (!open || !across.includes(open))
-    return openTransaction('open', state) ?? command('roll', 'rollSegment', process);
+    return openTransaction('open', state) ?? step('roll', actOnLog('rollSegment', process));
   if (process.state === 'dead') return command('index', 'restart', process);
   const [reason, name] =
     open.segment < findSegment(null) ? (['span', 'send'] as const) : (['index', 'abort'] as const);
@@ -65,8 +65,15 @@ export function followCompaction({ process, lanes: [lane] }: RecipeState): Recip
     return makeIdle(reason, process) ?? command(reason, name, process);
   }
   if (lane.highWatermark <= last.offset) return step('tombstone');
+  const clean = actOnLog('cleanLog', process);
   // In two steps, the broker's periodic cleaner could compact the closed segment while the speaker is still explaining it.
   if (last.offset >= (lane.segments.at(-1)?.baseOffset ?? 0))
-    return command('close', 'rollAndClean', process);
-  return command('compact', 'cleanLog', process);
+    return step('close', { ...actOnLog('rollSegment', process), name: 'rollAndClean', followUp: clean });
+  return step('compact', clean);
+}
+
+/** Returns an action on the first partition of a client's topic. */
+export function actOnLog(name: 'rollSegment' | 'cleanLog', process: RecipeState['process']) {
+  const input = { topic: process.settings.topic, partition: 0, isConfirmed: false };
+  return { name, process, call: `topics.${name}`, input } as const;
 }

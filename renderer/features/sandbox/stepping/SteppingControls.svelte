@@ -25,7 +25,7 @@
   <label
     for={id}
     title={t(session.lacks('faults') ? 'remoteLab.noFaults' : 'stepping.hint')}
-    aria-current={getHighlight().ring === 'startStepping' && !isOn ? 'step' : undefined}
+    aria-current={getHighlight().ring?.startsWith('startStepping-') && !isOn ? 'step' : undefined}
   >
     <Switch {id} {isOn} onToggle={() => stepping.toggle()} />{t('stepping.name')}
   </label>

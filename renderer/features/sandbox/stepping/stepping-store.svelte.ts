@@ -7,7 +7,7 @@ import { listClientOutputs } from '#core/lab-api/views/system-views.ts';
 import type { LiveView } from '../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { useFaults } from '../../faults/feature.ts';
-import { actOnMessage } from '../next/sandbox-action.ts';
+import type { SandboxAction } from '../next/sandbox-action.ts';
 
 interface SteppedSandbox {
   readonly client: SystemClient | undefined;
@@ -80,15 +80,12 @@ export class SteppingStore {
   }
 
   /** Acts on a message, and shows the result. */
-  apply(
-    action: 'deliver' | 'lose' | 'timeOut',
-    message: Pick<WaitingMessage, 'frame' | 'phase'>,
-  ): Promise<void> {
+  apply({ call, input }: SandboxAction): Promise<void> {
     const { session, labStore } = this.#labWindow;
     const stepped = labStore.system.value?.clients.findLast((client) => this.#isStepped(client));
     // The picture has the selected client's topics, and must show the result.
     if (stepped && !this.#isStepped(this.#sandbox.client)) this.#sandbox.selectClient(stepped);
-    return this.show(actOnMessage(session.call.bind(session), action, message));
+    return this.show(session.call(call, input));
   }
 
   #isStepped(client: SystemClient | undefined): boolean {

@@ -5,7 +5,6 @@ import { LiveView } from '../../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../../app/lab-window.svelte.ts';
 import type { ControlAction } from '../../next/sandbox-action.ts';
 import type { SandboxStore } from '../../sandbox-store.svelte.ts';
-import { toControlAction } from './step-control.ts';
 
 /** Follows the experiment that the lab plays. Create it during component initialisation. */
 export class RerunStore {
@@ -54,10 +53,17 @@ export class RerunStore {
     return this.#isCalling || this.view?.isBusy === true;
   }
 
-  /** The action of the control that does the same as the next step, if there is one. */
-  get equalAction(): ControlAction | undefined {
+  /** The next step, with the client and the waiting message that it means in this lab. */
+  get action(): ControlAction | undefined {
     const step = this.isBusy ? undefined : this.view?.next?.step;
-    return step && toControlAction(step, this.#actor, this.#sandbox.stepping.waiting);
+    // The button would start an instance without the step's settings.
+    if (!step || (step.call === 'producers.startSecondInstance' && step.input.changes)) return undefined;
+    const process = this.#actor;
+    if (!process || !step.input || !('message' in step.input)) return { ...step, process };
+    const { api, phase, index } = step.input.message;
+    const senders = [`client:${process.id}`, `transaction:${process.settings.transactionalId}`];
+    const sent = this.#sandbox.stepping.waiting.filter(({ from }) => senders.includes(from));
+    return { ...step, message: sent.filter((each) => each.api === api && each.phase === phase)[index] };
   }
 
   /** The client that the next step acts on, if any. */
