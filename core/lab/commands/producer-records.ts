@@ -74,7 +74,11 @@ export async function setPattern(lab: Lab, process: LabProcess, template: Record
   const recordTopics = isSame ? process.settings.recordTopics : undefined;
   // The checkpoint stays, because the editor can bring the list back.
   for (const each of lab.processes.listInstances(process))
-    each.setRecords(0, each.listCheckpoint, { template, list: undefined, recordTopics });
+    each.setRecords(
+      0,
+      each.listCheckpoint,
+      lab.processes.trail.date(each, { template, list: undefined, recordTopics }),
+    );
   lab.processes.pruneLists();
 }
 
@@ -148,11 +152,8 @@ function assignList(
   for (const each of lab.processes.listInstances(process)) {
     // Each instance has its own place, and one that sends by itself has moved on since the window read it.
     const keepsPlace = editedId && each.settings.list?.id === editedId && each.listPosition <= sharedCount;
-    each.setRecords(keepsPlace ? undefined : position, checkpoint, {
-      template: undefined,
-      list,
-      recordTopics,
-    });
+    const edited = lab.processes.trail.date(each, { template: undefined, list, recordTopics });
+    each.setRecords(keepsPlace ? undefined : position, checkpoint, edited);
   }
   lab.processes.pruneLists();
 }

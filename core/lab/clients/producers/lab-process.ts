@@ -5,7 +5,6 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { Json } from '#core/events/events.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type {
@@ -13,10 +12,8 @@ import type {
   ProcessState,
   ProducerSettings,
   RecordName,
-  RecordTopic,
 } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import { dateSettings, type FindTopic } from '../date-settings.ts';
 import { Checkpoint } from './checkpoint.ts';
 import {
   type LaunchedProcess,
@@ -25,6 +22,7 @@ import {
   type ProcessLauncher,
   type ProcessListener,
 } from './launcher.ts';
+import { advance, type Life, type LifeEvent } from './process-life.ts';
 import type {
   AcknowledgedRecord,
   AutoSettings,
@@ -66,9 +64,8 @@ export interface LabProcessOptions {
   readonly bus: EventBus;
   /** Returns the number of a client's latest frame with this API and error code, or null. */
   readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
-  readonly findTopic: FindTopic;
   /** Its list must have been loaded before the launch. */
-  readonly lists: Pick<RecordLists, 'find' | 'sentCounts'>;
+  readonly lists: Pick<RecordLists, 'find'>;
   /** Called when the producer is initialised. Returns the record after which it continues. */
   readonly takeOver: (process: LabProcess) => RecordName;
   readonly getPlaying: () => Playing | undefined;
@@ -80,20 +77,7 @@ type CommandResult = Extract<ProducerReport, { kind: 'done' }>;
 
 /**
  * The lab's handle on one producer or consumer process. It sends commands to the `ProducerWorker` in that
- * process, and publishes the worker's reports as events for the window.
- *
- * `ProcessManager` calls `launch`, and the state is `starting` until the client is initialised and then
- * `running`. The user, the demo or a script can call `pause`, which sets `paused`, and `resume`, which
- * restores the earlier state. When the worker reports any fatal producer error, the state becomes `fenced`,
- * although the OS process stays alive. `kill` only sends the signal: the state becomes `dead` when the
- * launcher calls `onExit`. The state is also `dead` after a failed spawn, and for a restored client that has
- * not been started. If the client is initialised or reports a fatal error while a pause awaits its
- * confirmation, `resume` sets `running` or `fenced` instead of the earlier state.
- *
- *     starting → running
- *     starting, running or fenced ⇄ paused
- *     any but dead → fenced (fatal producer error)
- *     any → dead → starting (restart)
+ * process, and publishes the worker's reports as events for the window. `process-life.ts` has its states.
  *
  * A handle has at most one OS process at a time, because `ProcessManager` launches it again only when it is
  * dead. The ID, the label and the client ID stay the same across launches, but the reported producer state is
@@ -131,24 +115,17 @@ export class LabProcess implements ProcessListener {
   #launched: LaunchedProcess | undefined;
   #pauseMethod: 'signal' | 'pipe' = 'signal';
   #configNotes: string[] = [];
-  #state: ProcessState = 'starting';
-  /** The state to restore on resume. */
-  #stateBeforePause: ProcessState = 'running';
-  /** The monotonic time at which the lab paused the process, until the process reports that it has resumed. */
-  #pausedAtMs: number | undefined;
+  #life: Life = { phase: 'active', state: 'starting' };
   #reportedState: ReportedProducerState | undefined;
   #fatalException: string | undefined;
-  #exit: ProcessExit | null = null;
-  #isKillRequested = false;
   #isHalting = false;
-  #isAutoHeld = false;
   #isAutoDriven = false;
   #isWaiting = false;
   #isMemberBusy = false;
-  #ended: Promise<void> = Promise.resolve();
-  #resolveEnded: () => void = () => undefined;
-  #onResumed: () => void = () => undefined;
-  #onPaused: () => void = () => undefined;
+  #ended = Promise.withResolvers<void>();
+  /** The confirmations of the latest pause and resume. */
+  #paused: PromiseWithResolvers<void> | undefined;
+  #resumed: PromiseWithResolvers<void> | undefined;
 
   constructor(options: LabProcessOptions) {
     this.id = options.id;
@@ -160,7 +137,7 @@ export class LabProcess implements ProcessListener {
   }
 
   get state(): ProcessState {
-    return this.#state;
+    return this.#life.state;
   }
   get reportedState(): ReportedProducerState | undefined {
     return this.#reportedState;
@@ -170,7 +147,7 @@ export class LabProcess implements ProcessListener {
     const { transactionsPerSecond, consumer } = this.settings;
     const isAutomatic = transactionsPerSecond > 0 || consumer?.commitMode === 'auto';
     return (
-      this.#state === 'running' &&
+      this.state === 'running' &&
       !this.#isWaiting &&
       (this.#pending.size > 0 || this.hasPendingRecords || isAutomatic)
     );
@@ -178,11 +155,9 @@ export class LabProcess implements ProcessListener {
   /** True while it has work that ends without the user: its start, a pause or resume, a call, unacknowledged records, or a poll's records or commit. */
   get isBusy(): boolean {
     const hasWork = this.#pending.size > 0 || this.hasPendingRecords || this.#isMemberBusy || this.#isHalting;
-    const isPausing = this.#pausedAtMs !== undefined && this.#state !== 'paused' && this.#state !== 'dead';
-    return (
-      isPausing ||
-      (!this.#isWaiting && (this.#state === 'starting' || (this.#state === 'running' && hasWork)))
-    );
+    const { phase, state } = this.#life;
+    if (phase === 'pausing' || phase === 'resuming') return true;
+    return !this.#isWaiting && (state === 'starting' || (state === 'running' && hasWork));
   }
   /** True while it is busy, or has unacknowledged records or a transaction that has not ended. */
   get isSending(): boolean {
@@ -226,11 +201,11 @@ export class LabProcess implements ProcessListener {
   }
   /** How the OS process ended; null while it is alive. */
   get exit(): ProcessExit | null {
-    return this.#exit;
+    return this.#life.phase === 'dead' ? this.#life.exit : null;
   }
   /** The exit of a process that the lab did not kill, or null. */
   get unexpectedExit(): ProcessExit | null {
-    return this.#isKillRequested ? null : this.#exit;
+    return this.#life.phase === 'dead' && !this.#life.wasKilled ? this.#life.exit : null;
   }
   /** The notes that the producer logged about its configuration. */
   get configNotes(): readonly string[] {
@@ -241,7 +216,6 @@ export class LabProcess implements ProcessListener {
   async launch(launcher: ProcessLauncher): Promise<{ readonly ready: Promise<unknown> }> {
     this.#pauseMethod = launcher.pauseMethod;
     this.#prepareLaunch();
-    this.#dateSettings();
     this.#publishSettings({ isLaunch: true });
     try {
       this.#launched = await launcher.launch(this);
@@ -272,21 +246,19 @@ export class LabProcess implements ProcessListener {
       if (this.settings.list) this.#sendList(this.listCheckpoint.committed, true);
       if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
       this.command({ kind: 'continueAfter', record }).catch(() => undefined);
-      if (this.#state === 'starting') this.#transitionTo('running');
-      this.#stateBeforePause = 'running';
+      this.#advance({ kind: 'initialised' });
       this.#stopAutoAtEnd();
     });
     // Callers need not await `ready`: a failure also appears in the process output.
     ready.catch(() => undefined);
-    if (this.#isKillRequested) this.#launched.kill();
+    if (this.#life.phase === 'killing') this.#launched.kill();
     return { ready };
   }
 
   /** Publishes the settings of a process that is not launched, and marks it as dead. */
   announceStopped(): void {
-    this.settings = dateSettings(this.settings, this.#options.findTopic, false);
     this.#publishSettings({ isLaunch: true });
-    this.#transitionTo('dead');
+    this.onExit(null);
     this.#listPosition = this.listCheckpoint.committed;
     this.noteCheckpoint();
     this.#print('settings restored; not started');
@@ -301,9 +273,6 @@ export class LabProcess implements ProcessListener {
   #publishCounts(): void {
     const { committed } = this.listCheckpoint;
     this.#publishedCheckpoint = committed;
-    const { sentCounts } = this.#options.lists;
-    const id = this.settings.list?.id;
-    if (id) sentCounts.set(id, Math.max(sentCounts.get(id) ?? 0, this.#listPosition));
     this.#options.bus.publish('process.counted', {
       process: this.id,
       pendingRecords: this.#pendingRecords,
@@ -315,20 +284,15 @@ export class LabProcess implements ProcessListener {
 
   /** Discards the state of the previous OS process, if there was one. */
   #prepareLaunch(): void {
-    this.#state = 'starting';
+    this.#life = { phase: 'active', state: 'starting' };
     this.#launched = undefined;
     this.#reportedState = undefined;
-    this.#pausedAtMs = undefined;
-    this.#exit = null;
     this.#configNotes = [];
     this.#pendingRecords = 0;
     this.#autoSendCount = 0;
-    this.#isKillRequested = false;
     this.#isWaiting = false;
     this.#isMemberBusy = false;
-    this.#ended = new Promise((resolve) => {
-      this.#resolveEnded = resolve;
-    });
+    this.#ended = Promise.withResolvers();
   }
 
   /** Sends a command and resolves when it completes. A paused process runs it after resuming. */
@@ -341,11 +305,15 @@ export class LabProcess implements ProcessListener {
     return (await this.#send(command)).result;
   }
 
+  /** Changes and publishes its settings, without telling the process. */
+  amend(changes: Partial<ProducerSettings>): void {
+    this.settings = { ...this.settings, ...changes };
+    this.#publishSettings({ isLaunch: false });
+  }
+
   /** Changes its records or auto mode without waiting: a paused or busy process applies the change later, and a dead one at its restart. */
   setAuto(changes: Partial<AutoSettings>): void {
-    this.settings = { ...this.settings, ...changes };
-    if ('recordTopics' in changes) this.#dateSettings();
-    this.#publishSettings({ isLaunch: false });
+    this.amend(changes);
     this.#sendAuto();
     const rate = changes.transactionsPerSecond;
     if (rate !== undefined) this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
@@ -368,22 +336,22 @@ export class LabProcess implements ProcessListener {
   }
 
   /**
-   * Continues at an index of its list, or else where it is, with the other records that `changes` sets or else in the same list. Like
+   * Continues at an index of its list, or else where it is, with the other records of new `settings` or else in the same list. Like
    * `setAuto`, it does not wait.
    */
-  setRecords(position: number | undefined, checkpoint: Checkpoint, changes?: Partial<AutoSettings>): void {
+  setRecords(position: number | undefined, checkpoint: Checkpoint, settings?: ProducerSettings): void {
     const hadList = this.settings.list !== undefined;
     this.listCheckpoint = checkpoint;
-    this.settings = { ...this.settings, ...changes };
-    if (hadList || this.settings.list) this.#sendList(position, changes !== undefined);
-    if (changes) this.setAuto(changes);
+    this.settings = settings ?? this.settings;
+    if (hadList || this.settings.list) this.#sendList(position, settings !== undefined);
+    if (settings) this.setAuto({});
     if (this.settings.list) this.#publishCounts();
   }
 
   #sendList(position: number | undefined, hasChanged: boolean): void {
     const list = hasChanged ? (this.#options.lists.find(this.settings.list?.id ?? '') ?? []) : undefined;
     this.#listPosition = position ?? this.#listPosition;
-    if (this.#launched === undefined || this.#state === 'dead') return;
+    if (this.#launched === undefined || this.state === 'dead') return;
     if (position === undefined) return void this.command({ kind: 'setList', list }).catch(() => undefined);
     this.#listChanges++;
     // A promise would settle only after the reports that arrive together with the response.
@@ -399,39 +367,11 @@ export class LabProcess implements ProcessListener {
     this.setAuto({ transactionsPerSecond: 0 });
   }
 
-  /** Records that DeleteRecords was applied to a topic, and so possibly to the records of its pattern or list. */
-  noteDeletedRecords(topic: string): void {
-    const isNew = ({ name, hasDeletedRecords }: RecordTopic) => name === topic && !hasDeletedRecords;
-    if (!this.settings.recordTopics?.some(isNew)) return;
-    const recordTopics = this.settings.recordTopics.map((each) =>
-      isNew(each) ? { ...each, hasDeletedRecords: true } : each,
-    );
-    this.settings = { ...this.settings, recordTopics };
-    this.#publishSettings({ isLaunch: false });
-  }
-
-  /** Records that its pattern or list now goes to a topic that has replaced a deleted one. */
-  noteCreatedTopic(topic: string): void {
-    const { settings } = this;
-    if (this.#state === 'dead' || ![settings.topic, ...listNamedTopics(settings)].includes(topic)) return;
-    const { recordTopics } = dateSettings(settings, this.#options.findTopic, true);
-    if (!settings.recordTopics || recordTopics?.length === settings.recordTopics.length) return;
-    this.settings = { ...settings, recordTopics };
-    this.#publishSettings({ isLaunch: false });
-  }
-
-  /** Only the clients of the sandbox outlive their topics. */
-  #dateSettings(): void {
-    if (this.workspace === 'sandbox')
-      this.settings = dateSettings(this.settings, this.#options.findTopic, true);
-  }
-
   /** Changes when a consumer or processor commits. Like `setAuto`, it does not wait for the process. */
   setCommitMode(commitMode: ConsumerSettings['commitMode']): void {
     const { consumer } = this.settings;
     if (consumer === undefined) return;
-    this.settings = { ...this.settings, consumer: { ...consumer, commitMode } };
-    this.#publishSettings({ isLaunch: false });
+    this.amend({ consumer: { ...consumer, commitMode } });
     this.command({ kind: 'setCommitMode', commitMode }).catch(() => undefined);
     this.#print(`commit mode: ${commitMode}`);
   }
@@ -453,7 +393,7 @@ export class LabProcess implements ProcessListener {
   }
 
   #setClock(action: ClockCommand['action']): void {
-    if (this.#state !== 'dead') this.#launched?.send({ kind: 'clock', action } satisfies ClockCommand);
+    if (this.state !== 'dead') this.#launched?.send({ kind: 'clock', action } satisfies ClockCommand);
   }
 
   #publishSettings({ isLaunch }: { readonly isLaunch: boolean }): void {
@@ -490,35 +430,30 @@ export class LabProcess implements ProcessListener {
   /** Pauses the process. Returns the state letter that the OS reports, or null if unavailable. */
   async pause(): Promise<string | null> {
     // On resuming, an overdue timer runs before the commands that have waited, and would send a record that an edit has removed.
-    this.#isAutoHeld =
-      this.#state === 'running' && this.settings.transactionsPerSecond > 0 && !this.settings.consumer;
-    if (this.#isAutoHeld) await this.#waitFor(this.#holdAuto(true));
-    this.#stateBeforePause = this.#state;
-    this.#pausedAtMs = this.#options.clock.monotonicMs();
-    const stopped = new Promise<void>((resolve) => {
-      this.#onPaused = resolve;
-    });
+    const holdsAuto =
+      this.state === 'running' && this.settings.transactionsPerSecond > 0 && !this.settings.consumer;
+    if (holdsAuto) await this.#waitFor(this.#holdAuto(true));
+    this.#advance({ kind: 'pause', sinceMs: this.#options.clock.monotonicMs(), holdsAuto });
+    this.#paused = Promise.withResolvers();
     const osState = await this.#requireAlive().pause();
     this.pausedOsState = osState;
-    if (this.#pauseMethod === 'pipe') await this.#waitFor(stopped);
+    if (this.#pauseMethod === 'pipe') await this.#waitFor(this.#paused.promise);
     const open = this.#reportedState?.state === 'IN_TRANSACTION' ? 'transaction open' : 'no transaction open';
     const text = `${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`;
     this.#options.bus.publish('process.signalled', { process: this.id, text });
-    if (this.#state !== 'dead') this.#transitionTo('paused');
+    this.#advance({ kind: 'paused' });
     return osState;
   }
 
   /** Resumes the process and waits for its confirmation. */
   async resume(): Promise<void> {
     const launched = this.#requireAlive();
-    const resumed = new Promise<void>((resolve) => {
-      this.#onResumed = resolve;
-    });
+    this.#resumed = Promise.withResolvers();
     // Update the state before signalling, because the process may report a state change immediately.
-    this.#transitionTo(this.#stateBeforePause);
-    if (this.#isAutoHeld) void this.#holdAuto(false);
+    this.#advance({ kind: 'resume' });
+    if (this.#life.phase === 'resuming' && this.#life.holdsAuto) void this.#holdAuto(false);
     await launched.resume();
-    await this.#waitFor(resumed);
+    await this.#waitFor(this.#resumed.promise);
   }
 
   async #holdAuto(isHeld: boolean): Promise<void> {
@@ -526,9 +461,9 @@ export class LabProcess implements ProcessListener {
   }
 
   /** Prints the length of the pause, which is unknown if another program sent the signals. */
-  #printResumed(): void {
-    const sinceMs = this.#pausedAtMs;
-    this.#pausedAtMs = undefined;
+  #noteResumed(): void {
+    const sinceMs = 'sinceMs' in this.#life ? this.#life.sinceMs : undefined;
+    this.#advance({ kind: 'resumed' });
     const nowMs = this.#options.clock.monotonicMs();
     const text = sinceMs === undefined ? 'resumed' : `paused for ${((nowMs - sinceMs) / 1000).toFixed(2)} s`;
     this.#print(`${this.#pauseMethod === 'signal' ? 'SIGCONT' : 'resume'}: ${text}`, { tone: 'signal' });
@@ -536,7 +471,11 @@ export class LabProcess implements ProcessListener {
 
   /** Waits for a confirmation, the process's exit or a timeout, whichever comes first. */
   async #waitFor(confirmation: Promise<void>): Promise<void> {
-    await Promise.race([confirmation, this.#ended, sleep(this.#options.clock, CONFIRMATION_TIMEOUT_MS)]);
+    await Promise.race([
+      confirmation,
+      this.#ended.promise,
+      sleep(this.#options.clock, CONFIRMATION_TIMEOUT_MS),
+    ]);
   }
 
   /**
@@ -544,9 +483,9 @@ export class LabProcess implements ProcessListener {
    * @throws {LabError} If the operating system does not end it.
    */
   kill(): Promise<void> {
-    if (this.#state === 'dead') return this.#ended;
-    if (!this.#isKillRequested) {
-      this.#isKillRequested = true;
+    if (this.state === 'dead') return this.#ended.promise;
+    if (this.#life.phase !== 'killing') {
+      this.#advance({ kind: 'kill' });
       this.#launched?.kill();
       this.#options.bus.publish('process.signalled', { process: this.id, text: 'SIGKILL: killed' });
     }
@@ -554,7 +493,7 @@ export class LabProcess implements ProcessListener {
       const cancel = this.#options.clock.schedule(KILL_TIMEOUT_MS, () =>
         reject(labError('PROCESS_RUNNING', labMessage('lab.processNotKilled', { process: this.label }))),
       );
-      void this.#ended.then(resolve).then(cancel);
+      void this.#ended.promise.then(resolve).then(cancel);
     });
     // Callers that only clean up do not await the exit.
     exited.catch(() => undefined);
@@ -627,17 +566,15 @@ export class LabProcess implements ProcessListener {
         this.#isMemberBusy = report.isBusy;
         return;
       case 'paused':
-        this.#onPaused();
+        this.#paused?.resolve();
         return;
       case 'resumed':
-        this.#printResumed();
-        this.#onResumed();
+        this.#noteResumed();
+        this.#resumed?.resolve();
         return;
       case 'fatal':
         this.#fatalException = report.exception;
-        // A pause may be awaiting its confirmation, and the worker does not report the error again.
-        this.#stateBeforePause = 'fenced';
-        this.#transitionTo('fenced');
+        this.#advance({ kind: 'fatal' });
         return;
     }
   }
@@ -660,28 +597,29 @@ export class LabProcess implements ProcessListener {
     this.#stopAutoAtEnd();
   }
 
-  onExit(exit: ProcessExit): void {
-    this.#exit = exit;
-    this.#transitionTo('dead');
+  onExit(exit: ProcessExit | null): void {
+    this.#advance({ kind: 'exit', exit });
     for (const { reject } of this.#pending.values()) reject(createProcessEndedError(this.label));
     this.#pending.clear();
-    this.#resolveEnded();
+    this.#ended.resolve();
   }
 
   #requireAlive(): LaunchedProcess {
-    if (this.#launched === undefined || this.#state === 'dead') throw createProcessEndedError(this.label);
+    if (this.#launched === undefined || this.state === 'dead') throw createProcessEndedError(this.label);
     return this.#launched;
   }
 
-  #transitionTo(state: ProcessState): void {
-    if (state === this.#state) return;
-    this.#state = state;
+  #advance(event: LifeEvent): void {
+    const before = this.state;
+    this.#life = advance(this.#life, event);
+    const { state, exit } = this;
+    if (state === before) return;
     this.#options.bus.publish('process.stateChanged', {
       process: this.id,
       state,
       ...(this.unexpectedExit && { isUnexpected: true }),
-      exitCode: this.#exit?.code ?? null,
-      signal: this.#exit?.signal ?? null,
+      exitCode: exit?.code ?? null,
+      signal: exit?.signal ?? null,
       exception: state === 'fenced' ? this.#fatalException : undefined,
     });
   }

@@ -9,11 +9,13 @@ import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
+import { dateSettings, type FindTopic } from '../date-settings.ts';
 import { Checkpoint } from './checkpoint.ts';
 import { LabProcess, type LabProcessOptions, type Playing } from './lab-process.ts';
 import type { ProcessLauncher } from './launcher.ts';
 import type { RecordLists } from './record-lists.ts';
 import { RecordNumbers } from './record-numbers.ts';
+import { RecordTrail } from './record-trail.ts';
 
 /** Without I, which a sentence such as "I fenced H" turns into a pronoun. */
 const LETTERS = 'ABCDEFGHJKLMNOPQRSTUVWXYZ';
@@ -27,7 +29,7 @@ export interface ProcessManagerOptions {
   readonly launcher: ProcessLauncher;
   readonly connection: LabProcessOptions['connection'];
   readonly findFrame: LabProcessOptions['findFrame'];
-  readonly findTopic: LabProcessOptions['findTopic'];
+  readonly findTopic: FindTopic;
   readonly lists: RecordLists;
   /** Called before a process is launched. Throws to prevent the launch. */
   readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
@@ -60,6 +62,7 @@ export interface StartedProcess {
 /** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
 export class ProcessManager {
   readonly recordNumbers = new RecordNumbers();
+  readonly trail: RecordTrail;
   readonly lists: RecordLists;
   /** Set while the lab plays an experiment. */
   playing: Playing | undefined;
@@ -78,13 +81,15 @@ export class ProcessManager {
   constructor(options: ProcessManagerOptions) {
     this.#options = options;
     this.lists = options.lists;
+    this.trail = new RecordTrail(options.findTopic, options.lists);
     this.close = options.bus.subscribe((event) => {
       this.recordNumbers.handle(event);
+      this.trail.handle(event);
       const { type, data } = event;
       // An event that is published here would reach later subscribers before this one.
       if (type === 'log.recordsDeleted')
         options.clock.schedule(0, () => {
-          for (const process of this.all()) process.noteDeletedRecords(data.topic);
+          for (const process of this.all()) this.trail.noteDeletedRecords(process, data.topic);
         });
       if (
         (type === 'txn.stateChanged' || type === 'process.belief') &&
@@ -95,7 +100,7 @@ export class ProcessManager {
         });
       if (type === 'topic.created')
         options.clock.schedule(0, () => {
-          for (const process of this.all()) process.noteCreatedTopic(data.topic);
+          for (const process of this.all()) this.trail.noteCreatedTopic(process, data.topic);
         });
       if (type !== 'topic.deleted') return;
       if (this.#countWriters(data.topic) === 0) this.recordNumbers.forgetTopic(data.topic);
@@ -148,7 +153,7 @@ export class ProcessManager {
   /** Lists a sandbox client without running it. `restart` runs it. */
   addStopped({ settings, label, records, listPosition }: StoppedClient): LabProcess {
     if (settings.list && records) this.lists.keep(settings.list.id, records);
-    const process = this.#register(settings, 'sandbox', label);
+    const process = this.#register(dateSettings(settings, this.#options.findTopic, false), 'sandbox', label);
     const other = this.listInstances(process).find(
       (each) => each !== process && each.settings.list?.id === settings.list?.id,
     );
@@ -181,7 +186,7 @@ export class ProcessManager {
   }
 
   #register(settings: ProducerSettings, workspace: Workspace, label?: string): LabProcess {
-    const { clock, bus, connection, findFrame, findTopic } = this.#options;
+    const { clock, bus, connection, findFrame } = this.#options;
     const id = createProcessId(...this.#takeLabel(workspace, label));
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
     const process = new LabProcess({
@@ -193,7 +198,6 @@ export class ProcessManager {
       clock,
       bus,
       findFrame,
-      findTopic,
       lists: this.lists,
       takeOver: (holder) => this.recordNumbers.takeOver(holder),
       getPlaying: () => this.playing,
@@ -276,6 +280,7 @@ export class ProcessManager {
 
   async #launch(process: LabProcess): Promise<StartedProcess> {
     try {
+      process.settings = this.trail.date(process);
       return { process, ...(await process.launch(this.#options.launcher)) };
     } catch (error) {
       throw createStartError(process.label, error);

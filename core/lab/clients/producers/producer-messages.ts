@@ -34,7 +34,7 @@ export type OutgoingRecord = (PlannedRecord | ListRecord) & { readonly origin?: 
 /** The settings of a producer's records and of auto mode, which can change while it runs. */
 export type AutoSettings = Pick<
   ProducerSettings,
-  'transactionsPerSecond' | 'recordsPerTransaction' | 'autoRate' | 'template' | 'list' | 'recordTopics'
+  'transactionsPerSecond' | 'recordsPerTransaction' | 'autoRate' | 'template' | 'list'
 >;
 
 /** The cluster that a process connects to. `security` contains secrets, so it travels only in the `start` command. */
