@@ -16,7 +16,7 @@ export default defineConfig({
     outDir: path.join(ROOT, 'dist', 'renderer'),
     emptyOutDir: true,
     // Browser mode runs in the user's own browser. These are the first versions with the `lib` of tsconfig.json.
-    target: ['chrome145', 'firefox144', 'safari26.2'],
+    target: ['chrome140', 'firefox134', 'safari18.4'],
     sourcemap: false,
     // The page loads from disk, so one large chunk costs no download time.
     chunkSizeWarningLimit: 3000,

@@ -149,7 +149,7 @@ export const snapshotsEn = {
   'export.format.fence.hint':
     'A ZIP file with Kafka’s log files{hasHistory, select, true { and a replay of the recorded steps} other {, but no steps to replay}}. It opens in Fencepost.',
   'export.format.html.hint':
-    '{hasHistory, select, true {A replay of the recorded steps, without the log files.} other {A diagram of the logs, but no steps to replay.}} It opens in any browser, even offline.',
+    '{hasHistory, select, true {A replay of the recorded steps, without the log files.} other {A diagram of the logs, but no steps to replay.}} It opens in any current browser, even offline.',
   'export.storyTitle': 'Title',
   'export.description': 'Description',
   'export.redact': 'Redact keys, values and headers',

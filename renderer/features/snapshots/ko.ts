@@ -143,7 +143,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.format.fence.hint':
     '{hasHistory, select, true {Kafka 로그 파일과 리플레이를 담은 ZIP입니다.} other {리플레이 없이 Kafka 로그 파일만 담은 ZIP입니다.}} Fencepost에서 엽니다.',
   'export.format.html.hint':
-    '{hasHistory, select, true {로그 파일 없이 리플레이만 담습니다.} other {리플레이 없이 로그 그림만 담습니다.}} 어느 브라우저에서나 오프라인으로 열립니다.',
+    '{hasHistory, select, true {로그 파일 없이 리플레이만 담습니다.} other {리플레이 없이 로그 그림만 담습니다.}} 최신 브라우저라면 어디서나 오프라인으로 열립니다.',
   'export.storyTitle': '제목',
   'export.description': '설명',
   'export.redact': '키, 값, 헤더 마스킹',

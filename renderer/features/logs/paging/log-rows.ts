@@ -37,7 +37,9 @@ const rowCache = new WeakMap<BatchView, readonly RecordRow[]>();
 
 /** Returns a row per loaded record in offset order. A batch emptied by compaction has no rows. */
 export function getRecordRows(batch: BatchView): readonly RecordRow[] {
-  return rowCache.getOrInsertComputed(batch, createRecordRows);
+  const rows = rowCache.get(batch) ?? createRecordRows(batch);
+  rowCache.set(batch, rows);
+  return rows;
 }
 
 function createRecordRows(batch: BatchView): readonly RecordRow[] {
