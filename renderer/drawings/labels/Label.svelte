@@ -57,6 +57,10 @@
     min-width: 0;
     max-width: max-content;
   }
+  /* A shortened label can be a fraction of a pixel too wide. A second ellipsis would then hide the characters that identify it. */
+  .label[title] {
+    text-overflow: clip;
+  }
   /* The element's width must come from the whole text, because the label depends on that width. */
   .label::before {
     content: attr(data-text);

@@ -89,6 +89,7 @@
     border: 1px solid var(--tone, var(--line-strong));
     border-radius: var(--r-1);
     background: var(--tint);
+    text-rendering: inherit;
   }
   [aria-disabled="true"] {
     cursor: default;
