@@ -36,6 +36,7 @@
     readonly selected: SystemClient | undefined;
     /** The time of the view (epoch ms). */
     readonly nowMs: number;
+    readonly isPast: boolean;
     /** Without connectors, a card describes its latest message if that failed. */
     readonly hasConnectors: boolean;
     /** Whether the parent has a fixed height, so that cards need to fold only when they exceed it. */
@@ -61,6 +62,7 @@
     clients,
     selected,
     nowMs,
+    isPast,
     hasConnectors,
     fillsParent,
     isBrief,
@@ -298,7 +300,7 @@
       {@render (showsGroup ? received : input)(client)}
       <!-- A slide has its own text for a consumer's usual work. -->
       {#if client.wait && (onSelect || isCondition(client.wait))}
-        <WaitReason wait={client.wait} {nowMs} />
+        <WaitReason wait={client.wait} {nowMs} {isPast} />
       {/if}
       <CauseNote {view} node="client:{client.id}" />
       {#if failure}

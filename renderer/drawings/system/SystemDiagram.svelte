@@ -56,6 +56,8 @@
     readonly openTopics: readonly string[];
     /** The time of the view (epoch ms). It is read only while a countdown or a rate is shown. */
     readonly nowMs: number;
+    /** True while the user has rewound the lab. */
+    readonly isPast?: boolean;
     /** Another transactional ID to show, because its open transaction blocks consumers. */
     readonly blockingId?: string | undefined;
     /** The partition that the headline names, which is drawn even if its topic has many. */
@@ -101,6 +103,7 @@
     processId,
     openTopics,
     nowMs,
+    isPast = false,
     blockingId,
     namedPartition,
     namedClientId,
@@ -282,6 +285,7 @@
     {clients}
     {selected}
     {nowMs}
+    {isPast}
     hasConnectors={!isStacked}
     fillsParent={controls !== undefined && !isStacked && clients !== others}
     isBrief={isPlain}

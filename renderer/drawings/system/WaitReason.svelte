@@ -11,7 +11,14 @@
   /** A fetch shows its offsets when it completes, which takes this long if KafkaJS receives nothing. */
   const UNKNOWN_PAUSE_MS = 5_000;
 
-  const { wait, nowMs }: { readonly wait: ConsumerWait; readonly nowMs: number } = $props();
+  interface Props {
+    readonly wait: ConsumerWait;
+    readonly nowMs: number;
+    /** Time stands still at an earlier position, so no pause would end. */
+    readonly isPast: boolean;
+  }
+
+  const { wait, nowMs, isPast }: Props = $props();
   const { t } = useText();
   const isUnknown = $derived(wait.name === 'unknown');
   const progress = $derived(wait.progress);
@@ -21,7 +28,7 @@
   const seconds = $derived(countSeconds(wait.expiresAtMs ?? 0, nowMs));
 </script>
 
-{#if nowMs >= shownFromMs}
+{#if isPast ? !isUnknown : nowMs >= shownFromMs}
   <p class={{ usual: wait.name === 'caughtUp' || wait.name === 'joining' }} data-wait={wait.name}>
     {t(`client.wait.${wait.name}`, { ...wait.values, seconds })}
   </p>

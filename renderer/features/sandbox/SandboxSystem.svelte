@@ -190,6 +190,7 @@
       processId={sandbox.selectedId}
       openTopics={sandbox.topic ? [sandbox.topic.name] : []}
       nowMs={ticker.nowMs}
+      isPast={cursor.isPast}
       {blockingId}
       {isSlide}
       namedPartition={sandbox.headline.value.moment?.values['partition']?.toString()}

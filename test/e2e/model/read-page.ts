@@ -43,7 +43,8 @@ export function readPage(page: Page, topics: readonly string[] | null) {
       await click('button', card, 'Output and details');
       return {
         frame: listTexts('.name', card.closest('.frame') ?? card).join(),
-        lines: listTexts(':scope > p:not(.failure)', card),
+        lines: listTexts(':scope > p:not(.failure, [data-wait])', card),
+        reason: listTexts(':scope > [data-wait]:not([data-wait="unknown"])', card).join(),
         fault: listTexts('[aria-label="Faults"] [aria-pressed="true"]', card).join(),
         coordinators: readCoordinators(),
         links: listTexts('[aria-label="Connections"] li').sort(),
