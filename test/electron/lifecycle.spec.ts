@@ -173,7 +173,7 @@ test('keeps an edit that is typed just before the window is closed, or asks firs
   await second.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
   await second.answerMessageBox(question, 'Cancel');
   await text.press('Escape');
-  await expect(page.getByText('Your last edit has a mistake')).toBeVisible();
+  await expect(page.getByText('Your last edit is not stored')).toBeVisible();
   await second.app.evaluate((electron) => electron.app.quit());
   await Promise.all([
     second.app.waitForEvent('close'),
