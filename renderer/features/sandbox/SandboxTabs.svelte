@@ -100,6 +100,7 @@
           clients={system.clients}
           selected={sandbox.client}
           nowMs={labWindow.ticker.nowMs}
+          isPast={labWindow.cursor.isPast}
           hasConnectors={false}
           showsEarlier
           fillsParent
