@@ -36,11 +36,14 @@ test('draws a lost ACK and a held EndTxn, and opens their marks', { tag: '@long'
     await expectNoViolations(page, colorScheme);
   }
 
+  // The lost ACK must be well above the visible rows.
+  await page.setViewportSize({ width: 1440, height: 700 });
   await diagram.hover();
   await page.mouse.wheel(0, 10_000);
   await page.getByRole('button', { name: 'Crash broker' }).click();
   await page.getByRole('button', { name: /^Start (the )?broker/ }).click();
   await expect(mark('The broker started')).toBeInViewport();
+  await expect(mark('ACK lost')).not.toBeInViewport();
 
   const save = async (part: string) => {
     await diagram.getByRole('button', { name: 'Copy or save as image' }).click();
