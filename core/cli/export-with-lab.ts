@@ -18,7 +18,6 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { isFiltered } from '#core/snapshot/source/resolve-selection.ts';
 import { CommandError, resolvePath, UsageError } from './command.ts';
 import { checkOutputFile, findExportFormat, isSnapshotFile } from './export-files.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
@@ -48,7 +47,9 @@ export async function exportSource(
     ? await snapshots.archives.open({ path, upload: null, control })
     : undefined;
   const id = archive?.archiveId ?? (await openLogPath(local, path, control)).id;
-  if (archive && !isFiltered(selection)) await rejectUnticked(local, id, 'choose the topics with --topic');
+  // A transactional ID selects topics that the user has not named.
+  const isNamed = selection.topics.length > 0 && selection.transactionalIds.length === 0;
+  if (archive && !isNamed) await rejectUnticked(local, id, 'choose the topics with --topic alone');
   const text = findOwnText(local, id);
   const story = text && { ...text, hasDefaultTitle: false };
   return snapshots.export(selection, { ...options, source: id, story, scenario: archive?.scenario ?? null });

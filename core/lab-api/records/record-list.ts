@@ -22,7 +22,7 @@ export const listRecord = v.object({
   headers: v.pipe(v.array(v.object({ key: v.string(), value: recordData })), v.readonly()),
   topic: v.optional(topic),
   partition: v.optional(partitionNumber),
-  /** What was never sent of a record after which the list was continued. A corrected one has a key that was. */
+  /** Set if the list was continued past it without sending it. It is `value` if an earlier record sent its key. */
   skipped: v.optional(v.picklist(['record', 'value'])),
 });
 export type ListRecord = v.InferOutput<typeof listRecord>;

@@ -139,6 +139,10 @@ test.each([1, 3] as const)(
         exportSource(other.sim.lab, { data: path }, { ...SELECTION_WITH_DELETED, topics }, options),
       );
     await expect(run([])).rejects.toThrow(`${EXTERNAL_APP.topic} is unticked`);
+    const byId = { ...SELECTION_WITH_DELETED, transactionalIds: [EXTERNAL_APP.transactionalId] };
+    await expect(
+      other.sim.settle(exportSource(other.sim.lab, { data: path }, byId, options)),
+    ).rejects.toThrow('is unticked');
     await expect(run([EXTERNAL_APP.topic])).resolves.toMatchObject({ path: out });
   },
 );
