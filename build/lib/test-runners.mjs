@@ -104,7 +104,7 @@ async function runWithReport({ name, args, env, reportVariable, toResults }) {
   const results = report === '' ? [] : toResults(JSON.parse(report));
   const isConsistent = code === 0 ? results.length > 0 : results.some(({ status }) => status === 'failed');
   if (isConsistent) return results;
-  // A crash or an unhandled rejection fails the run even if no test failed.
+  // A crash fails the run even if no test failed.
   const failure = `${name} exited with status ${code} after ${results.length} tests`;
   return [...results, { name: failure, status: 'failed' }];
 }

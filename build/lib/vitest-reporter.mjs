@@ -2,9 +2,19 @@ import fs from 'node:fs';
 
 /** Writes test results to the file named by `TEST_REPORT`. Vitest's own JSON reporter omits skip reasons. */
 export default class ResultReporter {
-  onTestRunEnd(modules) {
-    fs.writeFileSync(process.env.TEST_REPORT, JSON.stringify(modules.flatMap(collectResults)));
+  onTestRunEnd(modules, unhandledErrors) {
+    const results = [...modules.flatMap(collectResults), ...unhandledErrors.map(describeUnhandled)];
+    fs.writeFileSync(process.env.TEST_REPORT, JSON.stringify(results));
   }
+}
+
+/** Vitest prints such an error when its phase ends, which is too early for a log that keeps only its last lines. */
+function describeUnhandled({ message, stack, cause, VITEST_TEST_PATH: file, VITEST_TEST_NAME: test }) {
+  return {
+    name: ['an unhandled error', file, test].filter(Boolean).join(': '),
+    status: 'failed',
+    error: cause?.stack ?? stack ?? message,
+  };
 }
 
 function collectResults(module) {

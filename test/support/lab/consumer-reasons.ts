@@ -256,6 +256,8 @@ export class ReasonCheck {
         );
       case 'joining':
         return state !== 'Stable' || owned.length === 0;
+      case 'noPartition':
+        return owned.length === 0;
       case 'surplusMember':
         return owned.length === 0 && members.length > PARTITIONS.length;
       case 'blocked': {
