@@ -90,6 +90,10 @@ export class Task {
     this.#sliceStartMs = options.clock.monotonicMs();
   }
 
+  get signal(): AbortSignal | undefined {
+    return this.#options.signal;
+  }
+
   get progress(): TaskProgress {
     const totalBytes = this.#totalBytes < 0 ? -1 : Math.max(this.#totalBytes, this.#doneBytes);
     return { phase: this.#phase, doneBytes: this.#doneBytes, totalBytes };

@@ -56,6 +56,8 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
   notesOmitted: ({ count }) =>
     `${pluralize(count, 'note is', 'notes are')} omitted for a position, record or topic that is not included`,
+  questionsOmitted: ({ count }) =>
+    `${pluralize(count, 'kept question is', 'kept questions are')} omitted, because the answer needs a step or a record that is not included`,
   internalTopicsRewritten: () =>
     "the internal topics' segments are rewritten: only the selection's transactional IDs and groups remain, at their offsets",
   internalTopicsUnfiltered: () =>

@@ -16,6 +16,8 @@ const EXAMPLES = [
   'fencepost rerun talk.fence',
   'fencepost rerun talk.fence --set B:transactional.id=other --out unfenced.html',
   'fencepost rerun talk.fence --transaction-version 1 --json',
+  'fencepost what-if talk.fence',
+  'fencepost what-if talk.fence --kill A --json',
   'fencepost inspect ./kafka-logs/orders-0',
   'fencepost dump ./kafka-logs/orders-0/00000000000000000000.log',
   'fencepost doctor --data ./kafka-logs',

@@ -39,6 +39,7 @@ import type { ScenarioRunArguments } from './scenario-command.ts';
 import { addClusterOptions, selectsCluster } from './source-options.ts';
 import { addTransactions } from './transactions-options.ts';
 import { addVerify } from './verify-options.ts';
+import type { WhatIfArguments } from './what-if-command.ts';
 
 const LOG_DIRECTORIES = "log directory, or a folder, .zip or .tar.gz with one cluster's log directories";
 
@@ -76,6 +77,7 @@ function createProgram(): Command {
   addVerify(fencepost, flushAndExit);
   addCompare(fencepost);
   addRerun(fencepost);
+  addWhatIf(fencepost);
   addInspect(fencepost);
   addDump(fencepost);
   addDoctor(fencepost);
@@ -204,6 +206,20 @@ function addRerun(fencepost: Command): void {
     .action(async (file: string, options: RerunArguments) => {
       const { runRerun } = await import('./rerun-command.ts');
       flushAndExit(await runRerun(file, options));
+    });
+}
+
+function addWhatIf(fencepost: Command): void {
+  fencepost
+    .command('what-if')
+    .description("Answer the questions that apply to a log snapshot's experiment")
+    .argument('<file>', '.fence file of a sandbox run')
+    .option('--kill <client>', 'kill a producer at every moment of its first transaction or Send')
+    .option('--json', 'print one JSON object instead of text', false)
+    .addHelpText('after', '\nExit status: 0 if every question was answered, 3 if one could not be.')
+    .action(async (file: string, options: WhatIfArguments) => {
+      const { runWhatIf } = await import('./what-if-command.ts');
+      flushAndExit(await runWhatIf(file, options));
     });
 }
 

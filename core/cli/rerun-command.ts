@@ -1,11 +1,10 @@
 /** `fencepost rerun`: simulates a log snapshot's experiment, without and with changes, and reports whether the result is the same. */
 import { requireNonNull } from '#core/base/assert.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
-import { onAbort, Task } from '#core/base/task.ts';
+import { onAbort } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { readArchiveText } from '#core/lab/calls/snapshot-calls.ts';
-import { readExperiment, readQuestion } from '#core/lab/commands/plan-rerun.ts';
+import { readQuestion } from '#core/lab/commands/plan-rerun.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { readRunText } from '#core/lab/notes/drafts.ts';
 import type { Answer, Question, Simulator } from '#core/lab/result/rerun.ts';
@@ -15,7 +14,6 @@ import type { PlayedStep } from '#core/lab-api/experiment/experiment-contract.ts
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { describeOutcome } from '#core/lab-api/texts/experiment/describe-outcomes.ts';
 import {
-  describeMissing,
   describeOmission,
   describePlayed,
   describeStep,
@@ -29,10 +27,10 @@ import {
   EXIT_INTERRUPTED,
   EXIT_OK,
   printLine,
-  resolvePath,
   UsageError,
 } from './command.ts';
 import { checkRunOutput, formatExportedFile, type RunOutput, rejectUnticked } from './export-with-lab.ts';
+import { openExperiment } from './open-experiment.ts';
 import { withTemporaryLab } from './temporary-lab.ts';
 
 /** Options of `fencepost rerun`. */
@@ -80,8 +78,8 @@ export function runRerun(file: string, args: RerunArguments): Promise<number> {
         print(`Note: ${describeOmission(omission, 'en')}`);
       if (isReplaced) print('Note: These changes replace the ones with which the run was saved.');
       const simulate = requireNonNull(running.lab.simulate, 'a simulator');
-      const { verdict, played, ...own } = conclude(await simulate(question, signal));
-      const comparison = stored ? conclude(await simulate(stored, signal)).sentences : [];
+      const { verdict, played, ...own } = conclude(await simulate(question, { signal }));
+      const comparison = stored ? conclude(await simulate(stored, { signal })).sentences : [];
       const sentences = [
         ...own.sentences,
         ...(stored ? ['This run was saved from a comparison.'] : []),
@@ -122,14 +120,7 @@ function parseChange(text: string): SettingChange {
  * whether that run repeats, and `stored` is the one that it answered.
  */
 async function open(lab: Lab, file: string, given: Changes, signal: AbortSignal) {
-  const task = new Task({ clock: lab.clock, signal });
-  const { archiveId: source } = await createLabHandlers(lab)['snapshots.open'](
-    { path: resolvePath(file), upload: null },
-    { signal },
-  );
-  const opened = await lab.getSource({ source });
-  const found = await readExperiment(opened, task);
-  if ('missing' in found) throw new CommandError(`${file}: ${describeMissing(found.missing, 'en')}`);
+  const { task, source, opened, found, text } = await openExperiment(lab, file, signal);
   const isGiven = given.settings.length > 0 || given.transactionVersion !== undefined;
   const { base, ...experiment } = found.experiment;
   const changes = (!isGiven && base?.changes) || given;
@@ -137,7 +128,7 @@ async function open(lab: Lab, file: string, given: Changes, signal: AbortSignal)
     const asked = await readQuestion(lab, opened, { ...changes, unticked: [] }, task);
     const own = base && !isGiven ? await readScript(experiment, found.readList) : undefined;
     return {
-      ...{ source, changes, title: (await readArchiveText(lab, source, task)).title },
+      ...{ source, changes, title: text.title },
       question: own ? { ...own, unticked: [], changes: undefined } : asked,
       stored: own && asked,
       isReplaced: base !== undefined && isGiven,

@@ -51,6 +51,7 @@ export const PROCESS_SETTINGS = {
   recordsPerTransaction: integer,
   transactionsPerSecond: decimal,
   transactionTimeoutMs: integer,
+  resendsUnconfirmed: optional(flag),
   config: CONFIG,
   profile: optional(oneOf('2.x', '3.x', '4.x')),
   release: optional(name),

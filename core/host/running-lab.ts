@@ -166,7 +166,7 @@ export class RunningLab {
       return start();
     });
     diskReserve.restore();
-    if (copy) ignoreDiskError(() => inheritNotes(lab, copy.notes));
+    if (copy) ignoreDiskError(() => inheritNotes(lab, copy));
     if (copy?.rerun) lab.rerun = new Player(lab, createLabHandlers(lab), copy.rerun);
     return lab;
   }

@@ -1,11 +1,11 @@
 import { fork } from 'node:child_process';
-import { onAbort, TaskCancelledError } from '#core/base/task.ts';
-import type { Simulator } from '#core/lab/result/rerun.ts';
+import { onAbort, TaskCancelledError, type TaskControl, type TaskProgress } from '#core/base/task.ts';
+import type { Answer, Failure, Question, Simulator } from '#core/lab/result/rerun.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { resolveChildProgram } from './entries.ts';
 
 /** Answers a question in a process of its own, so that the lab and its clients keep running. That process writes no file. */
-export const simulateInChildProcess: Simulator = (question, signal) => {
+export const simulateInChildProcess = ((question: Question, { signal, onProgress }: TaskControl = {}) => {
   const child = fork(resolveChildProgram('simulation'), [], {
     execArgv: [],
     env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
@@ -13,9 +13,11 @@ export const simulateInChildProcess: Simulator = (question, signal) => {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
   let removeListener = (): void => undefined;
-  return new Promise<Awaited<ReturnType<Simulator>>>((resolve, reject) => {
+  return new Promise<Answer | Failure>((resolve, reject) => {
     removeListener = onAbort(signal, () => reject(new TaskCancelledError()));
-    child.once('message', resolve);
+    child.on('message', (message: { answer: Answer } | { progress: TaskProgress }) =>
+      'answer' in message ? resolve(message.answer) : onProgress?.(message.progress),
+    );
     child.on('error', reject);
     child.once('exit', (code, exitSignal) =>
       resolve({ failure: labMessage('lab.rerun.exited', { status: String(exitSignal ?? code) }) }),
@@ -26,4 +28,4 @@ export const simulateInChildProcess: Simulator = (question, signal) => {
     removeListener();
     child.kill('SIGKILL');
   });
-};
+}) as Simulator;

@@ -20,6 +20,9 @@ import { PATTERN_LENGTH_MAX } from '#core/events/client-fields.ts';
 import { integerBetween, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import { listSetting } from './records/list-setting.ts';
 
+/** The partition count of a topic that is created for a client. */
+export const DEFAULT_PARTITIONS = 2;
+
 const recordText = pipe(string(), maxLength(PATTERN_LENGTH_MAX));
 /** A `RecordTemplate`. */
 export const recordTemplate = object({
@@ -56,6 +59,7 @@ export const producerSettings = object({
   recordTopics: optional(pipe(array(recordTopic), maxLength(1000), readonly())),
   launchTopics: optional(pipe(array(object(datedTopic)), maxLength(2), readonly())),
   transactionTimeoutMs: integerBetween(1, 900_000),
+  resendsUnconfirmed: optional(boolean()),
   config: record(string(), string()),
   profile: optional(picklist(['2.x', '3.x', '4.x'])),
   acceptsWarnings: optional(boolean()),

@@ -53,10 +53,11 @@ import { CHALLENGE_IDS, LESSON_IDS, SAVED_EXAMPLES, type SavedExample } from './
 import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { experimentContract } from './experiment/experiment-contract.ts';
+import { RECORDED_RUN } from './recorded-run-schema.ts';
 import { sandboxContract } from './sandbox-contract.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
-import { FIGURE, RECORDED_RUN } from './story-schema.ts';
+import { FIGURE } from './story-schema.ts';
 import { verifyContract } from './verify-contract.ts';
 import { RESET_LOSS_KINDS, type ResetLoss } from './views/cleanup-views.ts';
 import type { KeyPartitionsView, ReferenceView } from './views/config-views.ts';

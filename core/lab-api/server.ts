@@ -40,14 +40,17 @@ export function serveLab(options: ServeOptions): Cancel {
   const { transport, getHandlers } = options;
   const send = (message: ServerMessage): void => transport.send(message as Json);
   let feed: EventFeed | undefined;
+  const closed = new AbortController();
   const running = new Map<number, AbortController>();
 
   const handleCall = async (id: number, name: string, input: unknown): Promise<void> => {
     const abort = new AbortController();
     running.set(id, abort);
+    // A command finishes even if its window has closed, but nobody would read a query's result.
+    const isQuery = Object.hasOwn(labContract, name) && labContract[name as CallName].kind === 'query';
     try {
       const value = await dispatch(getHandlers(), name, input, {
-        signal: abort.signal,
+        signal: isQuery ? AbortSignal.any([abort.signal, closed.signal]) : abort.signal,
         onProgress: (progress) => send({ kind: 'progress', id, progress }),
       });
       send({ kind: 'response', id, ok: true, value: value ?? null });
@@ -76,7 +79,10 @@ export function serveLab(options: ServeOptions): Cancel {
     else if (message.kind === 'unsubscribe') feed?.stop();
     else feed?.acknowledge();
   });
-  transport.onClose(() => feed?.stop());
+  transport.onClose(() => {
+    feed?.stop();
+    closed.abort();
+  });
   return () => {
     feed?.stop();
     transport.close();

@@ -30,7 +30,8 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
-import { DRAFT, RECORDED_RUN, STORY_TEXT } from './story-schema.ts';
+import { RECORDED_RUN } from './recorded-run-schema.ts';
+import { DRAFT, STORY_TEXT } from './story-schema.ts';
 import {
   type CopyPlanView,
   EXPORT_FORMATS,
@@ -104,7 +105,7 @@ export const snapshotContract = {
   'snapshots.deleteDraft': command(object({ key: DRAFT.entries.key })).returns<null>(),
   /** Returns the name, contents and checks of a planned snapshot without writing it. */
   'snapshots.plan': query(
-    object({ ...selection, notes: optional(STORY_TEXT.notes) }),
+    object({ ...selection, notes: optional(STORY_TEXT.notes), questions: STORY_TEXT.questions }),
   ).returns<SnapshotPlanView>(),
   /** Returns the names in a planned snapshot, or null if that needs too large a download. Unlike the plan, it reads the logs. */
   'snapshots.listNames': query(object(selection)).returns<ExportedNamesView | null>(),

@@ -18,6 +18,8 @@ import {
 import { integerBetween, OFFSET_MAX, partitionNumber } from './common-schemas.ts';
 import { DISK_FIGURE } from './disk-schema.ts';
 import { RESULT_FIGURE } from './experiment/result-figure.ts';
+import { KEPT_QUESTIONS_MAX, WHAT_IF } from './experiment/what-if.ts';
+import { RECORDED_RUN } from './recorded-run-schema.ts';
 import { DEMO_TEXT } from './texts/demo-text.ts';
 import type { DemoSentence, DemoSituation } from './views/demo-views.ts';
 import { CONDITION_NAMES, MOMENT_NAMES } from './views/moment-views.ts';
@@ -144,26 +146,11 @@ export const STORY_TEXT = {
     ),
     STORY_LIMITS.notes,
   ),
+  questions: optional(list(metadata(WHAT_IF), KEPT_QUESTIONS_MAX)),
 };
 
 /** The schema of `Draft`. */
 export const DRAFT = v.object({ ...STORY_TEXT, key: text, editedAtMs: integer, isExported: flag });
-
-/** Version 0.7.0 and earlier did not record the start of a run. */
-const start = metadata(v.optional(integerBetween(0, OFFSET_MAX), 0));
-
-/** The schema of `RecordedRun`. */
-export const RECORDED_RUN = struct({
-  id: name,
-  topics: list(name, FIGURE_NAMES_MAX),
-  sinceSeq: start,
-  startedAtMs: start,
-  endSeq: optional(position),
-  diagram: optional(oneOf('system', 'producer', 'replicas')),
-  processIds: optional(list(name, FIGURE_NAMES_MAX)),
-  title: optional(STORY_TEXT.title),
-  description: optional(STORY_TEXT.description),
-});
 
 /** The schema of `RunOrigin`. */
 export const RUN_ORIGIN = v.object({ kind: v.picklist(RUN_ORIGINS), title, change: title });

@@ -23,7 +23,7 @@ import type {
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
-import type { Note } from '#core/lab-api/views/story-views.ts';
+import type { Note, StoryText } from '#core/lab-api/views/story-views.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import {
   claimClusterDirectory,
@@ -97,6 +97,8 @@ export interface SnapshotCopy extends TemporaryDirectory {
   readonly clients: readonly StoppedClient[];
   /** The notes of the snapshot. */
   readonly notes: readonly Note[];
+  /** The kept questions of the run that is played again. */
+  readonly questions?: StoryText['questions'];
   /** Set if the directory is empty, and the lab is to play an experiment. A copy of a log snapshot runs on one broker. */
   readonly rerun?: RerunPlan | undefined;
 }

@@ -1,5 +1,13 @@
 /** The areas that read the selected source. They are the tabs of the navigation rail's Inspect entry. */
-export const INSPECT_TABS = ['logs', 'transactions', 'groups', 'requests', 'doctor', 'replay'] as const;
+export const INSPECT_TABS = [
+  'logs',
+  'transactions',
+  'groups',
+  'requests',
+  'doctor',
+  'replay',
+  'whatIf',
+] as const;
 
 /** The entries of the navigation rail, in the order of their number shortcuts. */
 export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect', 'verify'] as const;
@@ -19,7 +27,10 @@ export const AREAS: readonly Area[] = [
 ];
 
 /** The areas that show only the present. */
-export const PRESENT_AREAS: readonly Area[] = ['doctor', 'settings', 'start'];
+export const PRESENT_AREAS: readonly Area[] = ['doctor', 'whatIf', 'settings', 'start'];
+
+/** The tabs that only a log snapshot has. */
+export const SNAPSHOT_TABS: readonly Area[] = ['replay', 'whatIf'];
 
 /** Returns whether an area is one of `INSPECT_TABS`. */
 export function isInspectTab(area: Area): area is InspectTab {

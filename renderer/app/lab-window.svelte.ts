@@ -19,7 +19,14 @@ import { SourceStore } from '../features/sources/source-store.svelte.ts';
 import { SliderStore } from '../features/timeline/slider-store.svelte.ts';
 import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
-import { type Area, type InspectTab, isInspectTab, parseArea, type RailEntry } from './areas.ts';
+import {
+  type Area,
+  type InspectTab,
+  isInspectTab,
+  parseArea,
+  type RailEntry,
+  SNAPSHOT_TABS,
+} from './areas.ts';
 import { Cursor } from './connection/cursor.svelte.ts';
 import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
 import { loadViews } from './connection/live-view.svelte.ts';
@@ -31,7 +38,7 @@ import { SelectionStore } from './selection/selection-store.svelte.ts';
 import { SettingsStore } from './settings-store.svelte.ts';
 import { Announcer } from './shell/announcer.svelte.ts';
 import { LayoutStore } from './shell/layout-store.svelte.ts';
-import { PanelsStore } from './shell/panels-store.svelte.ts';
+import { PanelsStore, type PlayedQuestion } from './shell/panels-store.svelte.ts';
 import { ToastsStore } from './shell/toasts-store.svelte.ts';
 
 /** Margin before the start of a run, so that its first append has a positive time. */
@@ -108,7 +115,8 @@ export class LabWindow {
       this.source.select(undefined);
     const previous = this.area;
     if (isInspectTab(previous)) this.#inspectTab = previous;
-    if (this.#inspectTab === 'replay' && !this.source.capabilities.hasReplay) this.#inspectTab = 'logs';
+    if (SNAPSHOT_TABS.includes(this.#inspectTab) && !this.source.capabilities.hasReplay)
+      this.#inspectTab = 'logs';
     this.#area = target === 'inspect' ? this.#inspectTab : target;
     // Logs and Transactions select an item by default. Clear it in other areas, where the inspector would show an
     // unrelated item.
@@ -137,7 +145,7 @@ export class LabWindow {
 
   /** Leaves the replay when its log snapshot is no longer selected. Call it in an effect. */
   leaveClosedReplay(): void {
-    if (this.area === 'replay' && this.source.openedId === undefined)
+    if (SNAPSHOT_TABS.includes(this.area) && this.source.openedId === undefined)
       untrack(() => this.goTo(this.#labArea ?? 'logs'));
   }
 
@@ -284,8 +292,8 @@ export class LabWindow {
   }
 
   /** Opens the Run again dialog on an opened log snapshot or, by default, on the current run. */
-  openRerun(source?: string): void {
-    this.panels.rerun = { source };
+  openRerun(source?: string, asked?: PlayedQuestion): void {
+    this.panels.rerun = { source, asked };
   }
 
   /** Opens a saved run, and the Run again dialog on it. */
@@ -412,7 +420,7 @@ export class LabWindow {
     const lesson = this.course.bookmark;
     const challenge = this.course.challenge?.challenge.id;
     saveView({ area, lesson, challenge, source: this.source.openedId, isPresenting: this.isPresenting });
-    if (area === 'start' || area === 'settings' || area === 'replay') return;
+    if (area === 'start' || area === 'settings' || SNAPSHOT_TABS.includes(area)) return;
     // If this fails, the next launch only opens an earlier area, which is not worth an error message.
     untrack(() => this.session.call('lab.updateWindowSettings', { area }).catch(() => undefined));
   }

@@ -14,6 +14,7 @@ import { createDiagramsFeature } from './sandbox/diagrams/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
 import { createNextActionFeature } from './sandbox/next/feature.ts';
 import { createRerunDialogFeature } from './sandbox/rerun/dialog/feature.ts';
+import { createWhatIfFeature } from './sandbox/what-if/feature.ts';
 import { createSettingsFeature } from './settings/feature.ts';
 import { createSnapshotsFeature } from './snapshots/feature.ts';
 import { createSourcesFeature } from './sources/feature.ts';
@@ -31,6 +32,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createProcessesFeature,
   createFaultsFeature,
   createSandboxFeature,
+  createWhatIfFeature,
   createNextActionFeature,
   createCompareFeature,
   createRerunDialogFeature,

@@ -26,6 +26,7 @@ import { sandboxEn } from '../features/sandbox/en.ts';
 import { recipesEn } from '../features/sandbox/recipes/en.ts';
 import { rerunBarEn } from '../features/sandbox/rerun/bar/en.ts';
 import { rerunDialogEn } from '../features/sandbox/rerun/dialog/en.ts';
+import { whatIfEn } from '../features/sandbox/what-if/en.ts';
 import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
 import { sourcesEn } from '../features/sources/en.ts';
@@ -70,6 +71,7 @@ export const en = {
   ...compareEn,
   ...copyEn,
   ...rerunBarEn,
+  ...whatIfEn,
   ...rerunDialogEn,
   ...producerDiagramEn,
   ...replayPageEn,

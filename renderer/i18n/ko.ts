@@ -26,6 +26,7 @@ import { sandboxKo } from '../features/sandbox/ko.ts';
 import { recipesKo } from '../features/sandbox/recipes/ko.ts';
 import { rerunBarKo } from '../features/sandbox/rerun/bar/ko.ts';
 import { rerunDialogKo } from '../features/sandbox/rerun/dialog/ko.ts';
+import { whatIfKo } from '../features/sandbox/what-if/ko.ts';
 import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
 import { sourcesKo } from '../features/sources/ko.ts';
@@ -71,6 +72,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...compareKo,
   ...copyKo,
   ...rerunBarKo,
+  ...whatIfKo,
   ...rerunDialogKo,
   ...producerDiagramKo,
   ...replayPageKo,

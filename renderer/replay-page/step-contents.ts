@@ -24,6 +24,7 @@ const FIGURE_TERMS: { readonly [Diagram in Scene['diagram']]: readonly TermId[] 
   buffer: [],
   delivery: ['transactionalId', 'epoch', 'marker', 'readCommitted'],
   results: ['transactionalId', 'epoch', 'marker', 'readCommitted'],
+  kills: ['marker', 'readCommitted'],
   disk: ['segment'],
   replicas: ['isr', 'hw', 'leo'],
 };

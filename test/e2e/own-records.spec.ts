@@ -70,7 +70,7 @@ test('a pasted list gives the right next order after a second instance, a reload
   await text.fill(`${ORDERS[0]}\n{"orderId":"ORD-7"}`);
   await b.press('Send');
   await expect(findCell(/ORD-7/)).toBeVisible();
-  await b.press('Start again');
+  await b.press('Rewind list');
   await expect(b.nextRecord).toHaveText('next ORD-1001');
 
   for (const key of ['first', 'second']) {
@@ -130,7 +130,7 @@ test('a corrected file continues with its key, asks before it sends a record aga
   await editor.getByRole('button', { name: 'Continue with record 4' }).click();
   await expect(editor.getByRole('row', { name: /^next ORD-1004/ })).toContainText('이도윤');
   await open(ORDERS.slice(1));
-  await editor.getByRole('button', { name: 'Start again from the top, with all 19' }).click();
+  await editor.getByRole('button', { name: 'Rewind to the top, with all 19' }).click();
   await expect(editor.getByRole('row', { name: /^next ORD-1002/ })).toContainText('김서연');
 
   await page.keyboard.press('Escape');

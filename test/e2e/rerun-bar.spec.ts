@@ -5,6 +5,7 @@ import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { PresenterPage } from './pages/presenter-page.ts';
 import { RecipePage } from './pages/recipe-page.ts';
+import { WhatIfPage } from './pages/what-if-page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -80,7 +81,7 @@ test('the bar plays an experiment, keeps a press while it waits, and reports a d
     await guide.expectStatus('missed');
     await guide.showResults();
     await expectNoViolations(page, 'the result');
-    await page.keyboard.press('Escape');
+    await page.getByRole('tab', { name: 'System' }).click();
     await ui.button('Close the experiment').click();
     await expect(bar).toBeHidden();
   });
@@ -139,17 +140,14 @@ test('the bar reports a new timeout at once, and the last slide follows with the
   await a.press('Send');
   await a.press('Commit');
   await expect(page.getByRole('gridcell', { name: 'COMMIT marker' })).toBeVisible();
-  await presenter.open();
-  await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox').fill('Run again');
-  await page
-    .getByRole('option', { name: /^Run again/ })
-    .first()
-    .click();
+  await new WhatIfPage(page).open();
+  await ui.button('Change something else…').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Configure' }).click();
   await page.getByLabel('transaction.timeout.ms').fill('8000');
-  await ui.button('Apply').click();
+  for (const name of ['Apply', 'Ask', 'Play it live']) await ui.button(name).click();
   await Promise.all([page.waitForEvent('load'), ui.button('Start').click()]);
+  await guide.hasStep();
+  await presenter.open();
   await expect(presenter.main).toBeVisible();
   await guide.press('Play this step');
   await expect(guide.bar).toContainText(/Step 3 of 3.*depends on timing/s, { timeout: 30_000 });

@@ -6,6 +6,7 @@ import { type LabFixture, test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
+import { WhatIfPage } from './pages/what-if-page.ts';
 
 const RUN_TIMEOUT_MS = 60_000;
 
@@ -30,6 +31,7 @@ test('runs a saved run again with a changed setting and without a client, and th
   const ui = new LabPage(page);
   const dialog = findDialog(page);
   const exporting = new ExportDialog(page);
+  const whatIf = new WhatIfPage(page);
   const title = 'Why the till was fenced';
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.user.fence(await lab.user.startProducer('till'));
@@ -49,6 +51,26 @@ test('runs a saved run again with a changed setting and without a client, and th
   await expect(dialog.getByRole('row', { name: /INVALID_PRODUCER_EPOCH/ })).toBeVisible();
   await expect(dialog.getByRole('region', { name: 'Not repeated' })).toBeHidden();
 
+  await test.step('only the changed settings are listed, and each can be undone', async () => {
+    await ui.button('Cancel').click();
+    await whatIf.open();
+    await ui.button('Change something else…').click();
+    const client = page.getByRole('dialog').getByRole('region', { name: 'Producer B' });
+    const form = page.getByRole('dialog', { name: 'Configure producer B' });
+    await client.getByRole('button', { name: 'Configure' }).click();
+    await expect(form.getByLabel('topic', { exact: true })).toBeHidden();
+    await form.getByLabel('transactional.id', { exact: true }).fill('till-2');
+    await form.getByLabel('additional producer.properties').fill('max.block.ms=9000');
+    await form.getByRole('button', { name: 'Apply' }).click();
+    await expect(client.getByRole('button', { name: /^Undo/ })).toHaveCount(2);
+    await client.getByRole('button', { name: 'Undo the change of max.block.ms' }).click();
+    await expect(client).toContainText(/transactional\.id=till-2\s+was till-1/);
+    await expectNoViolations(page, 'Change something else');
+    await ui.button('Ask').click();
+    await ui.button('Play it live').click();
+    await expectNoViolations(page, 'Run again');
+  });
+
   const steps = dialog.getByRole('checkbox');
   const stepCount = await steps.count();
   await test.step('unticking the start of C with the keyboard also leaves out its steps', async () => {
@@ -59,23 +81,8 @@ test('runs a saved run again with a changed setting and without a client, and th
     await expect(dialog.getByRole('row').last()).toContainText('left out, because step');
     await steps.last().press('Space');
     await expect(steps.last()).not.toBeChecked();
-    await expect(dialog.getByRole('region', { name: 'Producer C' })).toBeHidden();
   });
   const untickedCount = await dialog.getByRole('checkbox', { checked: false }).count();
-
-  await test.step('only the changed settings are listed, and each can be undone', async () => {
-    const client = dialog.getByRole('region', { name: 'Producer B' });
-    const form = page.getByRole('dialog', { name: 'Configure producer B' });
-    await client.getByRole('button', { name: 'Configure' }).click();
-    await expect(form.getByLabel('topic', { exact: true })).toBeHidden();
-    await form.getByLabel('transactional.id', { exact: true }).fill('till-2');
-    await form.getByLabel('additional producer.properties').fill('max.block.ms=9000');
-    await form.getByRole('button', { name: 'Apply' }).click();
-    await expect(client.getByRole('button', { name: /^Undo/ })).toHaveCount(2);
-    await client.getByRole('button', { name: 'Undo the change of max.block.ms' }).click();
-    await expect(client).toContainText(/transactional\.id=till-2\s+was till-1/);
-    await expectNoViolations(page, 'Run again');
-  });
 
   const changed = await playToEnd(page, lab);
   expect(changed?.end).toMatchObject({
@@ -93,14 +100,16 @@ test('runs a saved run again with a changed setting and without a client, and th
     await page.getByRole('option', { name: /^Run again/ }).click();
     await expect(dialog).toHaveAccessibleName(`Run again: ${title}`);
     await expect(steps).toHaveCount(stepCount - untickedCount);
-    await expect(dialog.getByRole('region', { name: 'Producer B' })).toContainText(/till-2\s+was till-1/);
+    await expect(dialog).toContainText('Changed: transactional.id=till-2 (B)');
     expect((await playToEnd(page, lab))?.end?.headline).toEqual(changed?.end?.headline);
     await page.getByRole('button', { name: /^Exit/ }).click();
   });
 
   const banner = page.getByRole('region', { name: `Temporary lab: ${title}` });
-  await banner.getByRole('button', { name: 'Return to my lab' }).click();
-  await Promise.all([page.waitForEvent('load'), ui.button('Return').click()]);
+  await Promise.all([
+    page.waitForEvent('load'),
+    banner.getByRole('button', { name: 'Return to my lab' }).click(),
+  ]);
   await page.getByRole('button', { name: /^Source / }).click();
   await expect(page.getByRole('group', { name: /^Saved runs/ }).locator('b[title]')).toHaveText([
     `Rehearsal with transactional.id=till-2 (B): ${title}`,
@@ -127,7 +136,9 @@ test('names what it does not repeat, and runs the rest', async ({ page, lab }) =
   await expect(ui.button('Start')).toBeFocused();
   await expect(dialog.getByRole('region', { name: 'Not repeated' }).getByRole('listitem')).toHaveCount(3);
   await expect(dialog.getByRole('checkbox').first()).toHaveAccessibleName(/payments.*set-up/);
-  await dialog.getByRole('radio', { name: 'TV1' }).click();
+  await ui.button('Cancel').click();
+  await new WhatIfPage(page).open();
+  await new WhatIfPage(page).play(/TV1/);
   const view = await playToEnd(page, lab);
   expect(view?.omissions.toSorted()).toEqual(['autoSend', 'earlierData', 'external']);
   expect(view?.end?.headline.en).toBe('With TV1, the result is the same.');

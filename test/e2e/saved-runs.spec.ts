@@ -27,7 +27,7 @@ test('does not take another file of the same name for the previous run', { tag: 
   copyFileSync(new URL('../fixtures/snapshots/zombie-is-fenced.fence', import.meta.url), path);
   await lab.call('snapshots.open', { path, upload: null });
   await page.reload();
-  await ui.button('Replay that run').click();
+  await ui.button('Open that run').click();
   await expect(page.getByRole('main')).toContainText('own-run');
 });
 
@@ -48,7 +48,7 @@ test('continues from the last visit, and starts afresh as on the first launch', 
   await expect(page.getByRole('main')).not.toContainText(/unknown|epoch –|not recorded/);
   await card.press('Restart');
   await expect(ui.lane('payments-1').getByRole('gridcell', { name: 'ABORT marker' })).toBeVisible();
-  await expect(ui.button('Replay that run')).toBeHidden();
+  await expect(ui.button('Open that run')).toBeHidden();
 
   await lab.user.runExternalApp();
   await ui.stepSwitch.click();

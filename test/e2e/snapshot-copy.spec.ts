@@ -77,10 +77,9 @@ test('continues from a snapshot in the sandbox and returns to the lab', { tag: '
     await ui.button('Cancel').click();
   });
 
-  await banner.getByRole('button', { name: 'Return to my lab' }).click();
   await Promise.all([
     page.waitForEvent('load'),
-    page.getByRole('dialog').getByRole('button', { name: 'Return' }).click(),
+    banner.getByRole('button', { name: 'Return to my lab' }).click(),
   ]);
   await ui.goTo('Sandbox');
   await expect(ui.button('Add producer')).toBeVisible();

@@ -65,7 +65,7 @@ test(
     await relaunch();
     await expect(page.getByText('The last steps of the previous run cannot be replayed')).toBeVisible();
     await expect(ui.clients.getByText('stopped')).toHaveCount(3);
-    await expect(ui.button('Replay that run')).toBeHidden();
+    await expect(ui.button('Open that run')).toBeHidden();
     await page.keyboard.press('s');
     await page.getByRole('menuitem', { name: /^The broker rejected A’s write/ }).click();
     const control = new StepControl(page);

@@ -75,7 +75,7 @@ for (const ending of ['closing the window', 'Quit'] as const)
     await sources.expectOpened(['data', path.basename(SNAPSHOT)]);
     const ui = new LabPage(page);
     await ui.openSandbox();
-    await expect(ui.button('Replay that run')).toBeVisible();
+    await expect(ui.button('Open that run')).toBeVisible();
     // The new instance is not taken for one that is quitting.
     expect((await desktop.run()).status).toBe(0);
     await running.quit();

@@ -7,6 +7,7 @@ import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { ExportDialog } from '../e2e/pages/export-dialog.ts';
 import { PresenterPage } from '../e2e/pages/presenter-page.ts';
 import { RecipePage } from '../e2e/pages/recipe-page.ts';
+import { WhatIfPage } from '../e2e/pages/what-if-page.ts';
 import { type DesktopWindow, test } from './desktop-window.ts';
 
 const TITLE = 'Why order-svc was fenced';
@@ -178,16 +179,14 @@ test('a changed talk ends on what followed, which a child process has worked out
   const window = await desktop.start();
   const { page, labPage } = window;
   await prepareTalk(window);
-  await labPage.button('Run again').click();
-  await page
-    .getByRole('region', { name: 'Consumer C' })
-    .getByRole('radio', { name: 'read_uncommitted' })
-    .click();
+  const whatIf = new WhatIfPage(page);
+  await whatIf.open();
+  await whatIf.play(/read_uncommitted\?/);
   await Promise.all([page.waitForEvent('load'), labPage.button('Start').click()]);
   const bar = new RecipePage(page);
   await bar.finish();
   await bar.showResults();
-  await expect(page.getByRole('dialog')).toContainText(
+  await expect(whatIf.answer).toContainText(
     /With isolation.level=read_uncommitted for C, \S+ receives ORD-1002 twice/,
   );
 });

@@ -49,7 +49,6 @@ test('leaving or closing a copy needs confirmation if its changed logs cannot be
   await fillBeyondLimit(createNodePlatform(), bootstrap, 'load');
 
   await labPage.button('Return to my lab').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Return' }).click();
   const dialog = page.getByRole('dialog', { name: 'This run could not be saved' });
   await expect(dialog).toContainText(/\(load\) are too large.*Cancel and then Export/s);
   await dialog.getByRole('button', { name: 'Cancel' }).click();

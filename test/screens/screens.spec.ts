@@ -8,6 +8,7 @@ import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';
 import { RecipePage } from '../e2e/pages/recipe-page.ts';
 import { SEARCH_TIMEOUT_MS } from '../e2e/pages/verify-page.ts';
+import { WhatIfPage } from '../e2e/pages/what-if-page.ts';
 import { type GuideLanguage, GuidePage, SUFFIXES } from './guide-page.ts';
 import { isUpdatingPictures, savePicture, saveRecording } from './pictures.ts';
 
@@ -133,7 +134,7 @@ async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> 
   await guide.find('tab', 'Batches').click();
   await expect(guide.find('button', 'Change settings')).toBeEnabled();
   await (await startRecipe(page, guide, 'Fence a zombie')).finish();
-  for (const label of ['Export this run', 'Start over'])
+  for (const label of ['Try a change', 'Export this run', 'Repeat the recipe'])
     await expect(guide.find('button', label)).toBeEnabled();
 }
 
@@ -247,9 +248,7 @@ async function giveOwnTalk({ page, guide, choose }: Part): Promise<void> {
   await guide.find('textbox', 'Title').fill('My talk');
   await Promise.all([page.waitForEvent('download'), guide.press('Save')]);
   await page.keyboard.press('Escape');
-  await guide.press('Return to my lab');
-  const confirm = dialog.getByRole('button', { name: choose('Return', '돌아가기'), exact: true });
-  await Promise.all([page.waitForEvent('load'), confirm.click()]);
+  await Promise.all([page.waitForEvent('load'), guide.press('Return to my lab')]);
 
   await guide.press('Source');
   await page.getByRole('menuitem', { name: /^My talk/ }).click();
@@ -260,6 +259,27 @@ async function giveOwnTalk({ page, guide, choose }: Part): Promise<void> {
   await guide.press('Present');
   await bar.finish();
   await bar.showResults();
+}
+
+async function askWhatIf({ page, guide, choose, draw }: Part): Promise<void> {
+  const whatIf = new WhatIfPage(page);
+  await guide.goTo('Sandbox');
+  await page.getByText(guide.label('Add'), { exact: true }).first().click();
+  await guide.press('Send', 'Send');
+  await expect(page.getByRole('gridcell', { name: /x-2/ })).toBeVisible();
+  await guide.press('Commit');
+  await expect(page.getByRole('gridcell', { name: /COMMIT/ })).toHaveCount(2);
+  await guide.find('tab', 'What if').click();
+  await whatIf.select(
+    new RegExp(choose('^A is killed at any moment of a transaction', '^A가 트랜잭션 도중')),
+  );
+  await guide.find('checkbox', 'Keep as a slide').check();
+  await expect(page.getByRole('progressbar')).toBeHidden();
+  await draw('what-if');
+  await expect(guide.find('button', 'Change something else')).toBeEnabled();
+  await guide.press('Play it live');
+  await guide.find('button', 'Start', page.getByRole('dialog')).click();
+  await new RecipePage(page).finish();
 }
 
 async function exportRun({ page, guide, draw }: Part): Promise<void> {
@@ -386,6 +406,7 @@ const PARTS = {
   'Inspect segments and markers': inspectSegments,
   'Kill a leader': killLeader,
   'Give your own talk': giveOwnTalk,
+  'Ask what if': askWhatIf,
   'Export a run': exportRun,
   'Test your application': testApplication,
   'Search for faults': searchForFaults,

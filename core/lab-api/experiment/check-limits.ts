@@ -25,10 +25,12 @@ function sum<T>(items: readonly T[], count: (item: T) => number): number {
 
 function countPartitions(steps: readonly ExperimentStep[]): number {
   const sizes = new Map<string, number>();
-  return sum(steps, ({ call, input }) => {
+  return sum(steps, ({ call, input, topics }) => {
     if (call === 'sandbox.load') return sum(input.topics, ({ partitions }) => partitions);
     if (call === 'topics.delete') sizes.delete(input.topic);
-    if (call !== 'topics.create' && call !== 'topics.grow') return 0;
+    // A topic that is created for a client gets one partition for each list of replicas.
+    if (call !== 'topics.create' && call !== 'topics.grow')
+      return sum(topics, (each) => each.replicas?.length ?? 0);
     // A creation can fail, so only an earlier `topics.grow` shows that the partitions are already counted.
     const counted = call === 'topics.grow' ? (sizes.get(input.topic) ?? 0) : 0;
     if (call === 'topics.grow') sizes.set(input.topic, Math.max(counted, input.partitions));

@@ -74,12 +74,15 @@ export function withSentCounts(
   });
 }
 
+/** The name under which a change sets `resendsUnconfirmed`, to `true`. Kafka has no such setting. */
+export const RESEND_KEY = 'fencepost.resend.unconfirmed';
+
 /** Returns a client's settings by their Kafka names. A setting that is not set is absent. */
-export function toProperties({ transactionalId, transactionTimeoutMs, config, consumer }: ProducerSettings): {
-  readonly [key: string]: string;
-} {
+export function toProperties(settings: ProducerSettings): { readonly [key: string]: string } {
+  const { transactionalId, transactionTimeoutMs, config, consumer, resendsUnconfirmed } = settings;
   return {
     ...config,
+    ...(resendsUnconfirmed && { [RESEND_KEY]: 'true' }),
     ...(transactionalId !== null && {
       'transactional.id': transactionalId,
       'transaction.timeout.ms': String(transactionTimeoutMs),
@@ -105,6 +108,7 @@ export function applyChange(
   const { consumer, config } = settings;
   if (key === 'transactional.id') return { ...settings, transactionalId: value };
   if (key === 'transaction.timeout.ms') return { ...settings, transactionTimeoutMs: Number(value) };
+  if (key === RESEND_KEY) return { ...settings, resendsUnconfirmed: value === 'true' };
   if (consumer && key === 'group.id') return { ...settings, consumer: { ...consumer, groupId: value ?? '' } };
   if (consumer && key === 'isolation.level')
     return { ...settings, consumer: { ...consumer, isolation: value as typeof consumer.isolation } };

@@ -2,18 +2,19 @@
 import * as v from 'valibot';
 import type { Message } from '#core/base/message.ts';
 import { command, query } from '../call.ts';
-import { integerBetween, presentSourceRef, restartOptions } from '../common-schemas.ts';
+import { integerBetween, presentSourceRef, restartOptions, topic } from '../common-schemas.ts';
 import type { TransactionVersion } from '../views/lab-views.ts';
 import type { Bilingual } from '../views/story-views.ts';
 import {
-  CHANGES,
   EXPERIMENT_LIMITS,
   type ExperimentStep,
   type ExperimentView,
   type Omission,
   type Outcome,
   type SettingChange,
+  type StepRef,
 } from './experiment.ts';
+import { type AnswerView, KEPT_QUESTIONS_MAX, KILL_CHOICE, type QuestionsView, WHAT_IF } from './what-if.ts';
 
 /** Steps are numbered from 1. */
 const stepNumber = integerBetween(1, EXPERIMENT_LIMITS.steps + 1);
@@ -21,7 +22,11 @@ const stepNumber = integerBetween(1, EXPERIMENT_LIMITS.steps + 1);
 const rerunOptions = v.object({
   /** The steps that the new run is to have no trace of. */
   unticked: v.pipe(v.array(stepNumber), v.maxLength(EXPERIMENT_LIMITS.steps), v.readonly()),
-  ...CHANGES.entries,
+  ...WHAT_IF.entries,
+  /** Selects a part of the experiment. By default all are played. */
+  topic: v.optional(topic),
+  /** The moment of `kill` to play. That run stops first before the kill. */
+  choice: v.optional(KILL_CHOICE),
   /** The steps before this one are played at once. */
   firstStop: stepNumber,
 });
@@ -50,6 +55,8 @@ export type ChangeList = {
     readonly was: TransactionVersion;
     readonly value: TransactionVersion;
   } | null;
+  readonly partitions?: { readonly topic: string; readonly count: number; readonly was: number } | undefined;
+  readonly omitted?: { readonly ref: StepRef; readonly step: ExperimentStep } | undefined;
 };
 
 /** An experiment that is being played. */
@@ -82,6 +89,19 @@ export type RerunView = {
 export const experimentContract = {
   /** Returns the experiment of the current run, or of an opened log snapshot or saved run. */
   'experiments.read': query(v.object(presentSourceRef)).returns<ExperimentView>(),
+  /**
+   * Returns the questions about the part of a source's experiment that has a topic, by default about the last part. They end with those
+   * of `asked` that apply to it.
+   */
+  'experiments.listQuestions': query(
+    v.object({
+      ...presentSourceRef,
+      topic: v.optional(topic),
+      asked: v.pipe(v.array(WHAT_IF), v.maxLength(10 * KEPT_QUESTIONS_MAX), v.readonly()),
+    }),
+  ).returns<QuestionsView>(),
+  /** Simulates a question in a child process. Fails with BAD_INPUT if the question does not apply. */
+  'experiments.answer': query(v.object({ ...presentSourceRef, question: WHAT_IF })).returns<AnswerView>(),
   /**
    * Saves the current run, and restarts the lab as an empty, temporary one that plays a source's experiment. With changes or unticked
    * steps, it plays the recording of a simulated run. `snapshots.discardCopy` returns to the user's data. The lab is unchanged if the call

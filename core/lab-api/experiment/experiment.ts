@@ -86,7 +86,7 @@ const stepFields = {
   topics: list(
     v.object({
       ...datedTopic,
-      /** The brokers of each partition, if the step created the topic on several. Their order depends on the lab's other topics. */
+      /** The brokers of each partition, if the step created the topic. Their order depends on the lab's other topics. */
       replicas: v.optional(list(list(integerBetween(1, 3), 3), 1000)),
     }),
   ),
@@ -151,13 +151,29 @@ const settingChange = v.object({ process: letter, ...settingFields });
 /** A changed setting. It applies whenever that client starts, and not to its second instances, which have letters of their own. */
 export type SettingChange = v.InferOutput<typeof settingChange>;
 
+const stepRef = v.object({
+  call: v.pipe(v.string(), v.maxLength(100)),
+  process: v.optional(letter),
+  /** The number of the user's earlier steps with the same call and client. */
+  ordinal: integerBetween(0, EXPERIMENT_LIMITS.steps),
+});
+/** The name of a step. Its number would change with the topics that are exported. */
+export type StepRef = v.InferOutput<typeof stepRef>;
+
+/** The limit of a changed partition count. */
+export const CHANGED_PARTITIONS_MAX = 100;
+
 /** The schema of `Changes`. */
 export const CHANGES = v.object({
   settings: list(settingChange, 100),
   /** Replaces the version at the first step, and that of every step which sets one. */
   transactionVersion: v.optional(transactionVersion),
+  /** Applies whenever the topic is created. */
+  partitions: v.optional(v.object({ topic, count: integerBetween(1, CHANGED_PARTITIONS_MAX) })),
+  /** A step that is not performed. Unlike an unticked one, it stays in the base. */
+  omitted: v.optional(stepRef),
 });
-/** The changed settings and transaction version of a run. */
+/** The ways in which a run differs from its base. */
 export type Changes = v.InferOutput<typeof CHANGES>;
 
 const recording = v.object({

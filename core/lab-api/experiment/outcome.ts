@@ -67,7 +67,7 @@ export function sumOutcomes(outcomes: readonly Outcome[]): Outcome {
 }
 
 /** Returns what is compared of an outcome, as one text for each fact. */
-function listFacts({ records, errors, fenced, received }: Outcome): readonly string[] {
+export function listFacts({ records, errors, fenced, received }: Outcome): readonly string[] {
   const counts = new Map<string, number>();
   for (const row of records)
     if (!row.isUncounted) counts.set(toRowKey(row), (counts.get(toRowKey(row)) ?? 0) + row.count);

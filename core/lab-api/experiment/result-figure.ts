@@ -61,9 +61,11 @@ const row = struct({
   laterCount: count,
 });
 
+const verdict = struct({ tone: oneOf('holds', 'fails', 'plain'), text });
+
 const panel = struct({
   title: text,
-  verdict: nullable(struct({ tone: oneOf('holds', 'fails', 'plain'), text })),
+  verdict: nullable(verdict),
   /** The last ones are drawn. */
   producers: list(RESULT_PRODUCER, RESULT_LIMITS.producers),
   rows: list(row, RESULT_LIMITS.rows),
@@ -89,6 +91,8 @@ export type ResultProducer = v.InferOutput<typeof RESULT_PRODUCER>;
 export type ResultCell = v.InferOutput<typeof cell>;
 /** A partition's log, or the records of a consumer. */
 export type ResultRow = v.InferOutput<typeof row>;
+/** A clause about a result, and whether it is good or bad. */
+export type ResultVerdict = v.InferOutput<typeof verdict>;
 /** One run in one topic. */
 export type ResultPanel = v.InferOutput<typeof panel>;
 /** The figure of a result step. */

@@ -140,6 +140,9 @@ export const labMessage = defineMessages({
   'lab.rerun.tooLong': 'The simulation took more than {seconds} seconds of CPU time.',
   'lab.rerun.exited': 'The process of the simulation ended unexpectedly ({status}).',
   'lab.rerun.stalled': 'The clients were still waiting long after the step had ended in the recording.',
+  'lab.whatIf.notApplicable': 'The experiment lacks a client, a topic or a step that the question is about.',
+  'lab.whatIf.notDelivered':
+    'Even without a kill, these records are not delivered once, so the effect of a kill cannot be measured.',
   'lab.copy.noLogs': 'The snapshot contains no logs.',
   'lab.copy.corrupt': 'The snapshot’s logs or topic settings are corrupt or incomplete.',
   'lab.copy.tooLarge': 'The snapshot has more than {max} partitions.',

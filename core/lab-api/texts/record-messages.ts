@@ -10,8 +10,7 @@ export const recordMessage = defineMessages({
   'records.tooManyTopics': 'The records name {count} topics, but a list can write to at most {max}.',
   'records.noPartition':
     'A record is for partition {partition} of {topic}, whose last partition is {last}. Change the record, or give the topic more partitions.',
-  'records.atEnd':
-    'Producer {process} is at the end of its list. Start again from the top, or give it other records.',
+  'records.atEnd': 'Producer {process} is at the end of its list. Rewind the list, or give it other records.',
   'records.sentChanged':
     'The edit changes record {number}, which was already sent. In the editor, choose how to continue.',
   'records.invalidJson': 'The JSON that starts here is not valid ({reason}).',
@@ -58,8 +57,7 @@ export const recordMessagesKo: Translation<typeof recordMessage> = {
     '레코드에 지정된 토픽이 {count}개입니다. 목록 하나로는 토픽 {max}개까지만 쓸 수 있습니다.',
   'records.noPartition':
     '{topic} 토픽의 파티션은 {last}번까지인데 {partition}번으로 보내는 레코드가 있습니다. 레코드를 고치거나 파티션을 늘리세요.',
-  'records.atEnd':
-    '프로듀서 {process}의 목록이 끝났습니다. 처음부터 다시 시작하거나 다른 레코드를 지정하세요.',
+  'records.atEnd': '프로듀서 {process}의 목록이 끝났습니다. 목록을 되감거나 다른 레코드를 지정하세요.',
   'records.sentChanged':
     '이미 보낸 {number}번째 레코드가 바뀌었습니다. 어떻게 이어서 보낼지 편집기에서 선택하세요.',
   'records.invalidJson': '여기서 시작하는 JSON이 올바르지 않습니다({reason}).',

@@ -246,6 +246,11 @@ export type ProducerSettings = {
   /** The topics of a sandbox client at its last launch, which it can outlive. The lab sets this. */
   readonly launchTopics?: readonly DatedTopic[] | undefined;
   readonly transactionTimeoutMs: number;
+  /**
+   * Makes a restart go back to the first record that was not confirmed. By default it continues after the last commit in the log or,
+   * without transactions, after the last record that was passed to `send()`.
+   */
+  readonly resendsUnconfirmed?: boolean | undefined;
   /** Additional producer properties. */
   readonly config: { readonly [key: string]: string };
   /** The Java client version to emulate. Defaults to the latest. */

@@ -134,6 +134,7 @@ export type SnapshotCheckName =
   | 'onlyLogs'
   /** `count`: notes are omitted, because their position, record or topic is not in the snapshot. */
   | 'notesOmitted'
+  | 'questionsOmitted'
   /** The segments of the coordinators' topics were rewritten with only the records that belong to the selection. */
   | 'internalTopicsRewritten'
   /** `count`: these topics have no known creation time, so their internal records can be those of an earlier topic of the same name. */
@@ -211,6 +212,8 @@ export type SnapshotPlanView = {
   /** The name of the selection, and the number of steps that it keeps. */
   readonly name: RunName;
   readonly stepCount: number;
+  /** The number of kept questions whose steps it has. */
+  readonly questionCount: number;
   /** The number of records of producers' lists that have not been sent, and that `unsentRecords` can add to a log snapshot. */
   readonly unsentRecordCount: number;
   /** How much of the experiment a log snapshot has unless it is redacted, or why it has none. */

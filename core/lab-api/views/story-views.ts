@@ -1,6 +1,7 @@
 /** View types for stories. One story serves the presenter view, a reopened log snapshot and an exported page. */
 
 import type { ResultFigure } from '../experiment/result-figure.ts';
+import type { KillTable, WhatIf } from '../experiment/what-if.ts';
 import type { RecordedRun } from '../recorded-run.ts';
 import type { DeliveryView } from './delivery-views.ts';
 import {
@@ -193,6 +194,8 @@ export type StoryText = {
   readonly title: string;
   readonly description: string;
   readonly notes: readonly Note[];
+  /** The questions whose answers are its last slides. */
+  readonly questions?: readonly WhatIf[] | undefined;
 };
 
 /** An author's text for a source, which the lab stores until it is exported. */
@@ -298,6 +301,7 @@ export type Scene = {
     } & ScenePanels<readonly LaneView[]>)
   | { readonly diagram: 'disk'; readonly disk: DiskFigure }
   | ({ readonly diagram: 'results' } & Pick<ResultFigure, 'panels' | 'footnote'>)
+  | ({ readonly diagram: 'kills'; readonly table: KillTable } & Pick<ResultFigure, 'footnote'>)
   | ({ readonly diagram: 'delivery' } & ScenePanels<DeliveryView | null>)
   | ({ readonly diagram: 'sequence' } & ScenePanels<SequenceView>)
   | ({ readonly diagram: 'producer' | 'buffer' } & ScenePanels<ProducerDiagramView | null>)
@@ -325,8 +329,16 @@ export function getPinKey(pin: NotePin): string {
 }
 
 /** Returns true if the author has written anything, also for one of the recipes. */
-export function hasText({ notes, recipes = [], ...text }: StoryText & Pick<Story, 'recipes'>): boolean {
-  return notes.length > 0 || [text, ...recipes].some(({ title, description }) => title || description);
+export function hasText({
+  notes,
+  questions = [],
+  recipes = [],
+  ...text
+}: StoryText & Pick<Story, 'recipes'>): boolean {
+  return (
+    notes.length + questions.length > 0 ||
+    [text, ...recipes].some(({ title, description }) => title || description)
+  );
 }
 
 /** Returns true if a name means the topic with this span at a position, by default in the present. */

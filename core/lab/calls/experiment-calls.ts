@@ -1,10 +1,13 @@
 import { Task } from '#core/base/task.ts';
+import { findNamedSteps } from '#core/lab-api/experiment/experiment-parts.ts';
 import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import type { StoryText } from '#core/lab-api/views/story-views.ts';
-import { planRerun, readExperiment } from '../commands/plan-rerun.ts';
+import { listQuestions } from '../commands/list-questions.ts';
+import { planRerun, readExperiment, requireExperiment } from '../commands/plan-rerun.ts';
 import { describeOrigin } from '../commands/run-origin.ts';
 import type { Lab } from '../lab.ts';
 import { readRunText } from '../notes/drafts.ts';
+import { answerWhatIf } from '../result/ask.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireRestart } from './lab-calls.ts';
 import { readArchiveText } from './snapshot-calls.ts';
@@ -22,10 +25,21 @@ export const EXPERIMENT_QUERIES: SourceQueries<'experiments'> = {
 export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'> {
   const toView = () => (lab.rerun?.isStopped === false ? lab.rerun.describe() : null);
   return {
+    'experiments.listQuestions': async ({ source, ...options }, control) =>
+      listQuestions(
+        lab,
+        await lab.getSource({ source }),
+        options,
+        new Task({ ...control, clock: lab.clock }),
+      ),
+    'experiments.answer': async ({ source, question }, control) => {
+      const found = await requireExperiment(await lab.getSource({ source }), new Task({ clock: lab.clock }));
+      return (await answerWhatIf(lab, found, question, control)).view;
+    },
     'experiments.start': async ({ source: id, discardsRun, ...options }, control) => {
       const restart = requireRestart(lab);
       const task = new Task({ ...control, clock: lab.clock });
-      const { notes, ...view } = await describeOriginal(lab, id, task);
+      const { notes, questions: kept, ...view } = await describeOriginal(lab, id, task);
       const source = await lab.getSource({ source: id });
       const plan = await planRerun(
         lab,
@@ -36,9 +50,14 @@ export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'
       );
       const rerun = {
         ...plan,
-        origin: describeOrigin(plan, await readExperiment(source, task), options.unticked),
+        origin: describeOrigin(plan, await readExperiment(source, task), options),
       };
-      await restart({ ...lab.createClusterDirectory(), clients: [], notes: [], view, rerun }, discardsRun);
+      const { experiment } = plan.comparison?.base ?? plan;
+      const questions = options.kill ? [] : kept?.filter((each) => findNamedSteps(experiment, each));
+      await restart(
+        { ...lab.createClusterDirectory(), clients: [], notes: [], questions, view, rerun },
+        discardsRun,
+      );
     },
     'experiments.describe': toView,
     'experiments.next': async ({ number }) => {
@@ -54,10 +73,10 @@ async function describeOriginal(
   source: string | undefined,
   task: Task,
 ): Promise<SnapshotCopyView & StoryText> {
-  const { title, description, notes } =
+  const { title, description, notes, questions } =
     source === undefined ? readRunText(lab, 'sandbox', lab.demo) : await readArchiveText(lab, source, task);
   const { archive, filePath } = source === undefined ? {} : lab.opened.get(source);
   // The name of a saved run's file means nothing to the user.
   const name = archive && !lab.savedRuns?.has(filePath ?? '') ? archive.view.name : '';
-  return { isRerun: true, name, title, description, notes };
+  return { isRerun: true, name, title, description, notes, questions };
 }

@@ -58,8 +58,8 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     'snapshots.deleteDraft': async ({ key }) => {
       if ((await listLeftovers(lab)).some((draft) => draft.key === key)) deleteDraft(lab.state, key);
     },
-    'snapshots.plan': ({ source, run, notes, ...selection }) =>
-      getService().plan(selection, { source, run, story: notes && { notes } }),
+    'snapshots.plan': ({ source, run, notes, questions, ...selection }) =>
+      getService().plan(selection, { source, run, story: notes && { notes, questions } }),
     'snapshots.listNames': ({ source, run, ...selection }, control) =>
       getService().listNames(selection, { source, run }, control),
     'snapshots.export': (
@@ -113,7 +113,14 @@ export function findOwnText(lab: Lab, source: string): StoryText | undefined {
   const key = toArchiveDraftKey(archive.view.createdAtMs, archive.view.sizeBytes);
   // The text of a saved run is in its own data directory, also when the command line opens the file.
   const draft = findDraft(lab, key, Lab.listDataDirectories(dirName(filePath)));
-  return draft && { title: draft.title, description: draft.description, notes: draft.notes };
+  return (
+    draft && {
+      title: draft.title,
+      description: draft.description,
+      notes: draft.notes,
+      questions: draft.questions,
+    }
+  );
 }
 
 /** Returns the text of an opened log snapshot: the user's own, or else its author's. */

@@ -15,10 +15,10 @@ import type { Lab } from '../lab.ts';
 import type { Recording } from '../recording/recording.ts';
 import type { Source } from '../sources/source.ts';
 
-/** The calls that take a `source`, except for those that write files or restart the lab. */
+/** The calls that take a `source`, except for those that write files, restart the lab or need its simulator. */
 export type SourceQueryName = Exclude<
   { [Name in CallName]: 'source' extends keyof InputOf<Name> ? Name : never }[CallName],
-  `snapshots.${string}` | 'experiments.start'
+  `snapshots.${string}` | `experiments.${'start' | 'listQuestions' | 'answer'}`
 >;
 
 /** The handlers of the source queries in the given namespaces, by default in all. */

@@ -2,21 +2,18 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Task } from '#core/base/task.ts';
 import { isSamePartition } from '#core/base/topic-partition.ts';
-import { IMPLEMENTED_PRODUCER_KEYS } from '#core/config/client/implemented-keys.ts';
 import { isWithinLimits } from '#core/lab-api/experiment/check-limits.ts';
-import type { Changes, Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
-import { applyChanges, listClients, toProperties } from '#core/lab-api/experiment/experiment-clients.ts';
-import type { ChangeList, RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
+import { findStep } from '#core/lab-api/experiment/experiment-parts.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
-import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Note, StoryText } from '#core/lab-api/views/story-views.ts';
 import type { LabClientOptions } from '../clients/lab-clients.ts';
-import { validateConfig } from '../clients/producers/validate-producer.ts';
-import { parseClientSettings } from '../clients/stored-settings.ts';
 import type { Lab } from '../lab.ts';
+import { checkChanges, readPart } from '../result/ask.ts';
 import type { Question, RerunPlan, StepNote } from '../result/rerun.ts';
-import { readScript } from '../result/script.ts';
+import { readScript, type ScriptSource } from '../result/script.ts';
 import type { Source, SourceExperiment } from '../sources/source.ts';
 import { listMoments } from '../views/moments/list-moments.ts';
 import { findNotedMoment } from '../views/story/noted-moment.ts';
@@ -28,6 +25,13 @@ export async function readExperiment(source: Source, task: Task): Promise<Source
   return 'missing' in found || isWithinLimits(found.experiment) ? found : { missing: 'tooLarge' };
 }
 
+/** Like `readExperiment`. @throws {LabError} CANNOT_CONTINUE without an experiment. */
+export async function requireExperiment(source: Source, task: Task): Promise<ScriptSource> {
+  const found = await readExperiment(source, task);
+  if ('missing' in found) throw labError('CANNOT_CONTINUE', labMessage('lab.rerun.noExperiment'));
+  return found;
+}
+
 /**
  * Returns a question about a source's experiment or, if that has one, about its base.
  * @throws {LabError} CANNOT_CONTINUE without an experiment, or BAD_INPUT for a setting that its client rejects.
@@ -35,29 +39,23 @@ export async function readExperiment(source: Source, task: Task): Promise<Source
 export async function readQuestion(
   lab: LabClientOptions,
   source: Source,
-  { unticked, settings, transactionVersion }: Omit<RerunOptions, 'firstStop'>,
+  { unticked, topic, ...changes }: Omit<RerunOptions, 'firstStop'>,
   task: Task,
 ): Promise<Question> {
-  const found = await readExperiment(source, task);
-  if ('missing' in found) throw labError('CANNOT_CONTINUE', labMessage('lab.rerun.noExperiment'));
-  const experiment = found.experiment.base?.experiment ?? found.experiment;
-  const versions = [
-    experiment,
-    ...experiment.steps.flatMap(({ call, input }, index) =>
-      call === 'lab.setTransactionVersion' && !unticked.includes(index + 1) ? input : [],
-    ),
-  ];
-  const was = versions.find((each) => each.transactionVersion !== transactionVersion)?.transactionVersion;
-  const changes = {
-    settings: await checkChanges(lab, experiment, settings),
-    transactionVersion:
-      was === undefined || transactionVersion === undefined ? null : { was, value: transactionVersion },
-  };
-  const isChanged = changes.settings.length > 0 || changes.transactionVersion !== null;
+  const found = await requireExperiment(source, task);
+  const script = await (topic === undefined
+    ? readScript(found.experiment.base?.experiment ?? found.experiment, found.readList)
+    : readPart(found, { ...changes, topic }));
+  const { experiment } = script;
+  // The name of a step does not hold in a corrected run, which therefore also leaves out the one that its base omitted.
+  const omitted = unticked.length > 0 && changes.omitted && findStep(experiment.steps, changes.omitted);
+  const numbers = omitted ? [...unticked, experiment.steps.indexOf(omitted) + 1] : unticked;
+  const steps = experiment.steps.filter((step, index) => step.started[0] || !numbers.includes(index + 1));
+  const checked = { ...changes, ...(omitted && { omitted: undefined }) };
   return {
-    ...(await readScript(experiment, found.readList)),
-    unticked,
-    changes: isChanged ? changes : undefined,
+    ...script,
+    unticked: numbers,
+    changes: await checkChanges(lab, { ...experiment, steps }, checked),
   };
 }
 
@@ -74,10 +72,28 @@ export async function planRerun(
 ): Promise<RerunPlan> {
   const question = await readQuestion(lab, source, options, task);
   const { experiment, lists, changes, unticked } = question;
-  const stepNotes = notes.flatMap((note) => toStepNote(note, experiment.steps, source) ?? []);
+  const simulate = requireNonNull(lab.simulate, 'a simulator');
+  const { kill, choice } = options;
+  if (kill && choice) {
+    const killed = await simulate({ experiment, lists, kill, choice }, { signal });
+    if ('failure' in killed) throw labError('CANNOT_CONTINUE', killed.failure);
+    const index = killed.experiment.steps.findLastIndex(({ call }) => call === 'producers.kill');
+    return { ...killed, title, firstStop: index + 1, notes: [], isOriginal: false };
+  }
+  const { steps } = (await requireExperiment(source, task)).experiment;
+  // The notes on the other parts stay with the original.
+  const [fromSeq = 0, lastSeq = 0] = options.topic
+    ? [experiment.steps[0]?.seq, experiment.steps.at(-1)?.seq]
+    : [];
+  const next = options.topic
+    ? steps.find(({ call, seq }) => call === 'sandbox.load' && seq > lastSeq)
+    : undefined;
+  const stepNotes = notes.flatMap(
+    (note) => toStepNote(note, experiment.steps, source, [fromSeq, next?.seq ?? Infinity]) ?? [],
+  );
   if (!changes && unticked.length === 0)
     return { title, experiment, lists, firstStop, notes: stepNotes, isOriginal: true };
-  const answer = await requireNonNull(lab.simulate, 'a simulator')(question, signal);
+  const answer = await simulate(question, { signal });
   if ('failure' in answer) throw labError('CANNOT_CONTINUE', answer.failure);
   const { base, changed, slide } = answer;
   const recording = changed?.recording ?? base;
@@ -106,8 +122,13 @@ export async function planRerun(
   return { ...plan, comparison: { base: own, changes, numbers, slide, digest: changed.digest } };
 }
 
-/** Gives a note to the step during which its moment began, or its record was stored. Returns undefined for a record that no step stored. */
-function toStepNote(note: Note, steps: readonly ExperimentStep[], { state }: Source): StepNote | undefined {
+/** Gives a note to the step during which its moment began, or its record was stored. Returns undefined for a record that no step stored, or outside `span`. */
+function toStepNote(
+  note: Note,
+  steps: readonly ExperimentStep[],
+  { state }: Source,
+  [fromSeq, toSeq]: readonly [number, number],
+): StepNote | undefined {
   const seq =
     'seq' in note
       ? note.seq
@@ -118,49 +139,9 @@ function toStepNote(note: Note, steps: readonly ExperimentStep[], { state }: Sou
             ({ append }) => append.baseOffset <= note.offset && note.offset <= append.lastOffset,
           )?.seq;
   const number = steps.findLastIndex((step) => step.seq < (seq ?? 0)) + 1;
-  if (seq === undefined || (number === 0 && !('seq' in note))) return undefined;
+  if (seq === undefined || seq < fromSeq || seq > toSeq || (number === 0 && !('seq' in note)))
+    return undefined;
   const moment = state && findNotedMoment(listMoments(state.history), seq);
   const topics = moment ? listMomentTopics(moment) : [];
   return { number: Math.max(1, number), text: note.text, moment: moment?.name, topics };
-}
-
-/** Returns the changes that change something, each with the value that it replaces. */
-async function checkChanges(lab: LabClientOptions, { steps }: Experiment, all: Changes['settings']) {
-  const clients = listClients(steps);
-  const changes = [...new Map(all.map((each) => [`${each.process} ${each.key}`, each])).values()];
-  const checked: ChangeList['settings'][number][] = [];
-  for (const change of changes) {
-    const { process, key, value } = change;
-    const own = clients.filter((each) => each.process === process);
-    const letters = [...new Set(clients.map((each) => each.process))].join(', ');
-    if (own.length === 0) throw labError('BAD_INPUT', labMessage('lab.rerun.noClient', { process, letters }));
-    for (const { settings } of own) {
-      if (!canChange(settings, key))
-        throw labError('BAD_INPUT', labMessage('lab.rerun.noSetting', { process, key }));
-      const changed = parseClientSettings(applyChanges(settings, process, changes));
-      if (changed === undefined || !(key in toProperties(changed) || value === null))
-        throw labError('BAD_INPUT', labMessage('lab.rerun.badValue', { process, key }));
-      const [reason] = changed.consumer ? [] : (await validateConfig(lab, changed)).errors;
-      if (reason !== undefined)
-        throw labError('BAD_INPUT', labMessage('lab.rerun.rejected', { process, reason }));
-    }
-    const configured = steps.flatMap(({ call, input }) =>
-      call === 'producers.configure' && input.process === process ? input : [],
-    );
-    const was = [...own, ...configured]
-      .map(({ settings }) => toProperties(settings)[key] ?? null)
-      .find((each) => each !== value);
-    if (was !== undefined) checked.push({ ...change, was });
-  }
-  return checked;
-}
-
-function canChange({ consumer }: ProducerSettings, key: string): boolean {
-  if (consumer === undefined)
-    return IMPLEMENTED_PRODUCER_KEYS.has(key) && !/^(bootstrap\.servers|client\.id)$/.test(key);
-  return [
-    'group.id',
-    'isolation.level',
-    ...(consumer.role === 'processor' ? ['transactional.id'] : []),
-  ].includes(key);
 }

@@ -2,6 +2,7 @@
 import { preview } from '#core/base/preview.ts';
 import { Task } from '#core/base/task.ts';
 import { formatRecordName } from '#core/format/record-content.ts';
+import { DEFAULT_PARTITIONS } from '#core/lab-api/client-schemas.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { toPatternKey } from '#core/lab-api/record-template.ts';
@@ -22,7 +23,7 @@ import { decodeData } from '../clients/producers/producer-plan.ts';
 import type { FileTransfers } from '../export/file-transfers.ts';
 import type { Lab } from '../lab.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import { checkSandboxTopic, DEFAULT_PARTITIONS, ensureTopic } from './sandbox-topics.ts';
+import { checkSandboxTopic, ensureTopic } from './sandbox-topics.ts';
 
 /** Keeps a page of large records within the limit of a message to the window. */
 const PAGE_BYTES = 256 * 1024;
@@ -190,10 +191,10 @@ export async function prepareRecords(lab: Lab, settings: ProducerSettings): Prom
  */
 export function checkNextRecords(
   lab: Lab,
-  { settings, state, label, listPosition, listCheckpoint }: LabProcess,
+  { settings, state, label, listPosition, restartPosition }: LabProcess,
 ): void {
   const { list, template = {} } = settings;
-  if (list && (state === 'dead' ? listCheckpoint.committed : listPosition) >= list.count)
+  if (list && (state === 'dead' ? restartPosition : listPosition) >= list.count)
     throw labError('COMMAND_UNAVAILABLE', recordMessage('records.atEnd', { process: label }));
   checkPartitions(lab, settings, (list && lab.processes.lists.find(list.id)) ?? [template]);
 }

@@ -1,4 +1,5 @@
-import type { ChangeList } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
+import { listChanges } from '#core/lab-api/texts/experiment/list-changes.ts';
 import { type RunOrigin, STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { type RerunPlan, toChanges } from '../result/rerun.ts';
 import { isSameData } from '../result/same-data.ts';
@@ -8,21 +9,15 @@ import type { SourceExperiment } from '../sources/source.ts';
 export function describeOrigin(
   { title, comparison }: RerunPlan,
   original: SourceExperiment,
-  unticked: readonly number[],
+  { unticked, kill }: RerunOptions,
 ): RunOrigin {
-  const changes = comparison?.changes;
+  if (kill) return { kind: 'variant', title, change: `kill -9 (${kill.process})` };
+  const changes = comparison && toChanges(comparison.changes);
   const earlier = 'experiment' in original ? original.experiment.base?.changes : undefined;
-  const isChanged = changes !== undefined && !isSameData(toChanges(changes), earlier);
+  const isChanged = changes !== undefined && !isSameData(changes, earlier);
   return {
     kind: isChanged ? 'variant' : unticked.length > 0 ? 'corrected' : 'rehearsal',
     title,
-    change: changes ? formatChanges(changes) : '',
+    change: changes ? listChanges(changes).join(', ').slice(0, STORY_LIMITS.title) : '',
   };
-}
-
-/** A setting that is removed is `null`, as in the log of a Kafka client. */
-function formatChanges({ settings, transactionVersion }: ChangeList): string {
-  const names = settings.map(({ process, key, value }) => `${key}=${value} (${process})`);
-  if (transactionVersion) names.unshift(`TV${transactionVersion.value}`);
-  return names.join(', ').slice(0, STORY_LIMITS.title);
 }

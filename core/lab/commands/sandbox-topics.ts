@@ -1,6 +1,7 @@
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import { PRESENT } from '#core/history/timeline.ts';
+import { DEFAULT_PARTITIONS } from '#core/lab-api/client-schemas.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { listNamedTopics } from '#core/lab-api/record-template.ts';
@@ -14,9 +15,6 @@ import type { Lab } from '../lab.ts';
 import type { LabState } from '../recording/lab-state.ts';
 import { rememberCreatedTopic } from '../sandbox/created-topics.ts';
 import { TOPIC_DISK_LIMITS } from '../sandbox/disk-limits.ts';
-
-/** The partition count of a topic that is created for a client. */
-export const DEFAULT_PARTITIONS = 2;
 
 /** @throws {LabError} BAD_INPUT if the topic belongs to a coordinator. */
 export function rejectInternalTopic(topic: string): void {
@@ -77,7 +75,7 @@ export async function createSandboxTopic(
 /** Creates a sandbox topic for a new client, unless the topic exists. */
 export async function ensureTopic(lab: Lab, topic: string): Promise<void> {
   if (lab.cluster.metadata.topic(topic) === undefined)
-    await createSandboxTopic(lab, topic, DEFAULT_PARTITIONS);
+    await createSandboxTopic(lab, topic, lab.placements.get(topic)?.length ?? DEFAULT_PARTITIONS);
 }
 
 /**

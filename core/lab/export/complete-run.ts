@@ -87,7 +87,7 @@ export function completeRun(
         }),
       };
     };
-    const { platform, cluster, clock, opened, installation, directory } = lab;
+    const { platform, cluster, clock, opened, installation, directory, simulate } = lab;
     const deletedTopics = [
       ...(saved?.deletedTopics ?? []),
       ...(addsLogs && history ? listLaterDeletedTopics(lab, history) : []),
@@ -101,7 +101,7 @@ export function completeRun(
       prepareExport,
     });
     await new SnapshotService(
-      { platform, cluster, clock, opened, installation, directory, getSource },
+      { platform, cluster, clock, opened, installation, directory, simulate, getSource },
       host,
     ).export(
       { ...SELECTION_WITH_DELETED, toMs: history && !hasLogs ? createdAtMs : null },
@@ -145,7 +145,7 @@ function listLaterDeletions(
 }
 
 /** Adds the text of each recipe without a saved step to that of the whole run, and marks the notes that follow the last saved step. */
-function fitText({ recipes = [], notes, origin, ...own }: RunText, stored: Story): RunText {
+function fitText({ recipes = [], notes, questions, origin, ...own }: RunText, stored: Story): RunText {
   const savedPins = new Set(stored.notes.map(getPinKey));
   const isLost = (note: Note) =>
     'seq' in note && note.seq > (stored.steps.at(-1)?.seq ?? -1) && !savedPins.has(getPinKey(note));
@@ -157,6 +157,7 @@ function fitText({ recipes = [], notes, origin, ...own }: RunText, stored: Story
     title: join('title', ' · ').slice(0, STORY_LIMITS.title),
     description: join('description', '\n\n').slice(0, STORY_LIMITS.text),
     notes: notes.map((note) => (isLost(note) ? { ...note, isStepLost: true } : note)),
+    questions,
     recipes: recipes.filter((recipe) => shown.has(recipe)),
     origin: origin ?? stored.origin,
   };

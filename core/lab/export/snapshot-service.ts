@@ -5,10 +5,11 @@ import { Task, type TaskControl } from '#core/base/task.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import type { ExperimentView } from '#core/lab-api/experiment/experiment.ts';
+import type { WhatIf } from '#core/lab-api/experiment/what-if.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { findStepRecipe, nameRun } from '#core/lab-api/run-name.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
-import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
+import type { ReplayReport, ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import type {
   ExportedFileView,
   ExportedNamesView,
@@ -48,6 +49,7 @@ import {
   resolveSelection,
 } from '#core/snapshot/source/resolve-selection.ts';
 import type { LogSourceRegistry } from '../backends/files/log-source-registry.ts';
+import type { AskingLab } from '../result/ask.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { ExportSource, SnapshotPlatform } from '../sources/capture/export-source.ts';
 import { findRunScope } from '../sources/capture/run-scope.ts';
@@ -56,13 +58,14 @@ import { ArchiveOpener } from './archive-opener.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
+import { answerQuestions, checkQuestions, selectQuestions } from './kept-questions.ts';
 import { withPrivateSnapshot } from './private-snapshot.ts';
 import { readSourceTopics } from './read-source-topics.ts';
 import { toSnapshotError } from './snapshot-error.ts';
 import { type ReplayContents, writeReplay } from './write-replay.ts';
 
 /** The parts of `Lab` that `SnapshotService` uses. */
-export interface SnapshotServiceContext extends LogExportContext {
+export interface SnapshotServiceContext extends LogExportContext, AskingLab {
   readonly clock: Clock;
   readonly opened: LogSourceRegistry;
   readonly installation: Installation;
@@ -114,6 +117,9 @@ interface PreparedExport extends SelectedSource {
   readonly experiment: ExperimentView;
   /** The number of notes that the file should have. It reports those that its selection leaves out. */
   readonly noteCount: number;
+  /** The answers to the story's questions, and the number of those that it no longer has. */
+  readonly slides: readonly Omit<ReplayStep, 'seq'>[];
+  readonly omittedQuestionCount: number;
   readonly options: ExportOptions;
   readonly task: Task;
 }
@@ -170,6 +176,8 @@ export class SnapshotService {
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined, history }, range);
     const sandbox = await selectSandbox({ ...source, experiment }, selected, history, scope);
+    const { questions = [] } = story;
+    const questionCount = selectQuestions(questions, experiment, sandbox.experiment).length;
     return {
       selection: selected.selection,
       topicKeys: selected.choice.selected.map(({ key }) => key),
@@ -183,6 +191,7 @@ export class SnapshotService {
             ? 'partial'
             : 'whole',
       stepCount: kept?.steps.length ?? 0,
+      questionCount,
       ...matchRecipe(kept?.steps ?? [], recipes, selected.choice.selected, lab),
       omittedNotes: exported.story?.notes?.filter((note) => !kept?.notes.includes(note)) ?? [],
       checks: [
@@ -192,6 +201,7 @@ export class SnapshotService {
         ...(isRewritten ? scope.checks : []),
         ...source.checks.filter(({ check }) => !isRewritten || check !== 'internalTopicsRewritten'),
         ...checks,
+        ...checkQuestions(questions.length - questionCount),
       ],
     };
   }
@@ -256,22 +266,49 @@ export class SnapshotService {
       );
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
-      const prepared = {
-        source,
-        selected,
-        experiment,
-        options,
-        task,
-        ...(await this.#readStory(options, { source, selected }, task)),
-      };
+      const told = await this.#readStory(options, { source, selected }, task);
+      const prepared = await this.#addAnswers({ source, selected, experiment, options, task, ...told });
       if (format === 'fence') return this.#writeSnapshot(prepared, path);
       const omitted = selected.checks.filter(({ check }) => check === 'deletedTopicsOmitted');
-      return [...omitted, ...(await this.#writePage(prepared, path))];
+      return [
+        ...omitted,
+        ...checkQuestions(prepared.omittedQuestionCount),
+        ...(await this.#writePage(prepared, path)),
+      ];
     });
   }
 
+  /** Leaves a story the questions that its export can answer. A saved run has whole lists, and must not wait for simulations. */
+  async #addAnswers(
+    prepared: Omit<PreparedExport, 'slides' | 'omittedQuestionCount'>,
+  ): Promise<PreparedExport> {
+    const { source, selected, experiment, story, options, task } = prepared;
+    const { questions: all = [] } = story;
+    if (all.length === 0 || options.redact)
+      return {
+        ...prepared,
+        story: { ...story, questions: undefined },
+        slides: [],
+        omittedQuestionCount: all.length,
+      };
+    const history = source.getHistory(selected.selection);
+    const scope = await findScope(selected, { logs: { ...source, partitions: [] }, history }, task);
+    const { omittedLogs, format } = options;
+    const sandbox = await selectSandbox({ ...source, experiment, omittedLogs }, selected, history, scope);
+    const kept = selectQuestions(all, experiment, sandbox.experiment);
+    const isSaved = selected.unsentRecords === 'all' && format !== 'html';
+    const slides = isSaved ? undefined : await answerQuestions(this.#lab, kept, sandbox, task);
+    const questions = slides ? [...slides.keys()] : kept;
+    return {
+      ...prepared,
+      story: { ...story, questions },
+      slides: [...(slides?.values() ?? [])],
+      omittedQuestionCount: all.length - questions.length,
+    };
+  }
+
   async #writeSnapshot(
-    { source, selected, story, experiment, noteCount, options, task }: PreparedExport,
+    { source, selected, story, experiment, noteCount, omittedQuestionCount, options, task }: PreparedExport,
     path: string,
   ): Promise<readonly SnapshotCheck[]> {
     const omitted = new Set(options.omittedLogs);
@@ -302,6 +339,7 @@ export class SnapshotService {
           scenario: options.scenario,
           checks: [
             ...source.checks,
+            ...checkQuestions(omittedQuestionCount),
             ...Array.from(
               omitted,
               (topic) => ({ check: 'logOmitted', outcome: 'note', params: { topic } }) as const,
@@ -325,7 +363,7 @@ export class SnapshotService {
    * without steps are read in place, because they can be very large.
    */
   async #writePage(prepared: PreparedExport, path: string): Promise<readonly SnapshotCheck[]> {
-    const { source, selected, noteCount, options, task } = prepared;
+    const { source, selected, noteCount, slides, options, task } = prepared;
     const { platform, clock, installation } = this.#lab;
     const page = await installation.readReplayPage();
     const isRedacted = options.redact === true || source.checks.some(({ check }) => check === 'redacted');
@@ -339,7 +377,7 @@ export class SnapshotService {
     const write = (getSource: ReplayContents['getSource'], story: Story | null) =>
       writeReplay(
         { disk: platform.disk, path, task },
-        { ...origin, report: options.report, page, getSource, story, selected, noteCount },
+        { ...origin, report: options.report, page, getSource, story, slides, selected, noteCount },
       );
     // A topic can have the marker of a transaction that wrote only to its predecessor, and the source would label it with that ID.
     const hasNamesake = selected.choice.selected.some(({ name }) => selected.choice.isShared(name));
@@ -440,6 +478,9 @@ export class SnapshotService {
         filter?.ownsEvent !== undefined || (isSelected(topic) && !choice.isNamesakeStep(topic, seq)),
       notes,
     })) ?? { ...createStory('sandbox', []), notes };
+    const { questions } = text;
+    const isOwnQuestion = ({ topic }: WhatIf) =>
+      typeof run === 'object' ? run.topics.includes(topic) : run !== 'demo';
     return {
       story: {
         ...story,
@@ -448,9 +489,10 @@ export class SnapshotService {
         origin: undefined,
         ...(filter && story.hasDefaultTitle && { title: '' }),
         ...text,
+        ...(questions && { questions: questions.filter(isOwnQuestion) }),
       },
       recipes: story.recipes,
-      // The notes of other runs are not missing from the file of a run.
+      // The notes and questions of other runs are not missing from the file of a run.
       noteCount: (run ? story.notes : all).length,
     };
   }

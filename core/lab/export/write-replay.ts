@@ -36,6 +36,8 @@ export interface ReplayContents
   /** Returns the source at a position, or by default in the present. */
   readonly getSource: (at?: Seq) => Promise<Source>;
   readonly story: Story | null;
+  /** The answers to its kept questions. */
+  readonly slides?: readonly Omit<ReplayStep, 'seq'>[];
   /** The number of notes that the author wrote, some of which `story` may already lack. */
   readonly noteCount: number;
   /** The logs to draw, if no step draws them. */
@@ -48,7 +50,7 @@ export interface ReplayContents
  */
 export async function writeReplay(
   { disk, path, task }: { readonly disk: Disk; readonly path: string; readonly task: Task },
-  { page, getSource, story, noteCount, selected, ...origin }: ReplayContents,
+  { page, getSource, story, slides = [], noteCount, selected, ...origin }: ReplayContents,
 ): Promise<readonly SnapshotCheck[]> {
   task.beginPhase('read');
   const { title = '', description = '', notes = [], steps = [], isPartial = false } = story ?? {};
@@ -71,7 +73,13 @@ export async function writeReplay(
     notes,
     isPartial,
     omittedPartitions,
-    steps: logs === null ? drawn : [...drawn, { ...logs.step, seq: (drawn.at(-1)?.seq ?? -1) + 1 }],
+    steps: [
+      ...drawn,
+      ...[...(logs ? [logs.step] : []), ...slides].map((step, index) => ({
+        ...step,
+        seq: (drawn.at(-1)?.seq ?? -1) + 1 + index,
+      })),
+    ],
   };
   await writeFile(disk, path, { chunks: fillPage(page, replay), kind: 'html', task });
   const omittedNotes = noteCount - replay.notes.length;

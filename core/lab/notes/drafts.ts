@@ -7,6 +7,7 @@
  * | A run's title and description | That run's       | The exports of that run                |
  * | Any other of those            | The visit's      | The other exports of the visit         |
  * | A note on a position          | The visit's      | Every file that has the note's step    |
+ * | A kept question               | The visit's      | Every file that has its steps          |
  * | A note on a record            | Its topic ID's   | Every file that has the record's topic |
  */
 
@@ -108,7 +109,10 @@ export function readRunText(
   return {
     ...readTitle(lab, drafts, run),
     notes: notes.slice(0, STORY_LIMITS.notes),
-    ...(!isDemo && { recipes: listTitledRecipes(lab, drafts) }),
+    ...(!isDemo && {
+      recipes: listTitledRecipes(lab, drafts),
+      questions: drafts.find(({ key }) => key === getVisitKey(lab))?.questions,
+    }),
   };
 }
 
@@ -135,9 +139,9 @@ export function getTitleKey(lab: LabContext, run: RecordedRun | undefined): stri
  * @throws The disk's error.
  */
 export function setTitle(lab: LabContext, key: string, title: string, original?: StoryText | null): void {
-  const { description = '', notes = [] } = original ?? {};
+  const { description = '', notes = [], questions } = original ?? {};
   const draft = listDrafts(lab.state).find((each) => each.key === key);
-  saveDraft(lab, { key, description, notes, editedAtMs: 0, isExported: true, ...draft, title });
+  saveDraft(lab, { key, description, notes, questions, editedAtMs: 0, isExported: true, ...draft, title });
 }
 
 /** Returns the notes on the positions of the lab's current history. */
@@ -170,13 +174,13 @@ export function saveDraft(lab: LabContext, draft: Draft): void {
 }
 
 /**
- * Gives a new copy of a log snapshot the text that its sender wrote, and a run that is played again the title and the description of its
- * original. The drafts count as exported, because the original has that text.
+ * Gives a new copy of a log snapshot the text that its sender wrote, and a run that is played again the title, the description and the kept
+ * questions of its original. The drafts count as exported, because the original has that text.
  * @throws The disk's error.
  */
 export function inheritNotes(
   lab: LabContext & { readonly copy: { readonly view: SnapshotCopyView } | undefined },
-  notes: readonly Note[],
+  { notes, questions }: Pick<StoryText, 'notes' | 'questions'>,
 ): void {
   const save = (key: string, text: Partial<StoryText>) =>
     saveDraft(lab, { key, title: '', description: '', notes: [], ...text, editedAtMs: 0, isExported: true });
@@ -189,8 +193,8 @@ export function inheritNotes(
   const text = view?.isRerun
     ? { title: view.title, description: view.description }
     : { title: '', description: joinStepNotes(notes) };
-  if (text.title || text.description)
-    save(getVisitKey(lab), { ...text, description: text.description.slice(0, STORY_LIMITS.text) });
+  if (text.title || text.description || questions?.length)
+    save(getVisitKey(lab), { ...text, questions, description: text.description.slice(0, STORY_LIMITS.text) });
 }
 
 /** Adds a note of its original to a run that is played again, after any text at that position. @throws The disk's error. */

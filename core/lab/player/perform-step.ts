@@ -173,7 +173,7 @@ function startSecondInstance(
 ): unknown {
   const { lab } = target;
   const first = getClient(target, process);
-  const { config, transactionalId, transactionTimeoutMs, consumer } = toSettings(
+  const { config, transactionalId, transactionTimeoutMs, resendsUnconfirmed, consumer } = toSettings(
     letter,
     changes.reduce(applyChange, first.settings),
   );
@@ -182,6 +182,7 @@ function startSecondInstance(
     config,
     transactionalId,
     transactionTimeoutMs,
+    resendsUnconfirmed,
     ...(consumer && { consumer }),
   };
   const input = { process: first.label, ...(changes.length > 0 && { changes }) };

@@ -29,7 +29,7 @@ export function listClientTopics(settings: ProducerSettings): readonly string[] 
 
 /** Returns the topics that have these names now. Those in `created` also get their replicas. */
 export function dateTopics(
-  { metadata, control }: Cluster,
+  { metadata }: Cluster,
   names: readonly string[],
   created: readonly ClusterTopic[] = [],
 ): ExperimentStep['topics'] {
@@ -37,7 +37,7 @@ export function dateTopics(
     .filter((name) => TOPIC_NAME.test(name) && !isInternalTopic(name))
     .slice(0, STEP_ITEMS_MAX)
     .map((name) => {
-      const isPlaced = control?.brokers().length !== 1 && created.some((each) => each.name === name);
+      const isPlaced = created.some((each) => each.name === name);
       const partitions = isPlaced ? metadata.partitions(name).slice(0, PARTITIONS_MAX) : undefined;
       return {
         name,

@@ -2,8 +2,11 @@
 import { joinFirst } from '#core/base/join-first.ts';
 import { countShared } from '#core/base/preview-among.ts';
 import { formatRecordName } from '#core/format/record-content.ts';
+import type { Omission } from '#core/lab-api/experiment/experiment.ts';
 import type { ChangeList } from '#core/lab-api/experiment/experiment-contract.ts';
+import { NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import { countColumns, LABEL_COLUMNS } from '#core/lab-api/experiment/result-figure.ts';
+import { describeStep } from '#core/lab-api/texts/experiment/describe-steps.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import type { Difference, Finding } from './findings.ts';
 import { formatResultText as format } from './result-text.ts';
@@ -77,8 +80,17 @@ export function describeDelivery(
 }
 
 /** Returns the changes as a title names them, and a sentence with all their old and new values. */
-export function describeChanges({ settings, transactionVersion }: ChangeList, language: ScenarioLanguage) {
-  const changes = settings.map(({ process, key, was, value }) => {
+export function describeChanges(
+  { settings, transactionVersion, partitions, omitted }: ChangeList,
+  language: ScenarioLanguage,
+) {
+  const alike = Map.groupBy(settings, ({ key, was, value }) => JSON.stringify([key, was, value]));
+  const changes = [...alike.values()].map((each) => {
+    const [{ key, was, value }] = each as [(typeof each)[number]];
+    const process = joinFirst(
+      each.map((change) => change.process),
+      4,
+    );
     const [before = '', after = ''] = shortenPair(was ?? format(language, 'change.wasUnset'), value ?? '');
     const setting = value === null ? format(language, 'change.unset', { key }) : `${key}=${after}`;
     return {
@@ -86,6 +98,19 @@ export function describeChanges({ settings, transactionVersion }: ChangeList, la
       details: format(language, 'change.was', { process, setting, was: before }),
     };
   });
+  if (partitions) {
+    const name = format(language, 'change.partitions', { ...partitions, topic: shorten(partitions.topic) });
+    changes.push({
+      name,
+      details: format(language, 'change.wasCount', { change: name, was: partitions.was }),
+    });
+  }
+  if (omitted) {
+    // The labels of a step's outcome are not among the records that a run is played from.
+    const step = shorten(describeStep({ ...omitted.step, outcome: NO_OUTCOME }, language), COLUMNS.change);
+    const name = format(language, 'change.omitted', { step, ordinal: omitted.ref.ordinal + 1 });
+    changes.push({ name, details: name });
+  }
   if (transactionVersion) {
     const { was, value } = transactionVersion;
     changes.unshift({ name: `TV${value}`, details: format(language, 'change.version', { was, value }) });
@@ -98,6 +123,12 @@ export function describeChanges({ settings, transactionVersion }: ChangeList, la
     name: fits ? both : format(language, 'change.count', { count: changes.length }),
     sentence: format(language, 'changes', { changes: joinFirst(details, 4) }),
   };
+}
+
+/** Returns a sentence about what a run does not repeat, or an empty text. */
+export function describeOmissions(omissions: readonly Omission[], language: ScenarioLanguage): string {
+  const missing = omissions.map((omission) => format(language, `omission.${omission}`)).join(', ');
+  return missing && format(language, 'omissions', { missing });
 }
 
 /** Shortens a name that the user has chosen. */

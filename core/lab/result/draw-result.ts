@@ -141,7 +141,7 @@ function fitRow(
 }
 
 /** Returns a function that names each of some records by its key or, where that does not tell them apart, with its value. */
-function createLabeller(all: readonly ResultRecord[], isByKey: boolean) {
+export function createLabeller(all: readonly ResultRecord[], isByKey: boolean) {
   const records = [...new Map(all.map((record) => [record.id, record])).values()];
   const previews = previewAmong(records.map(({ value }) => value ?? ''));
   const labels = new Map(

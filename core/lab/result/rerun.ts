@@ -1,9 +1,12 @@
 /** A question about an experiment, its answer, and the run that a temporary lab plays. */
 import type { Message } from '#core/base/message.ts';
+import type { TaskControl } from '#core/base/task.ts';
 import type { Changes, Experiment } from '#core/lab-api/experiment/experiment.ts';
 import type { ChangeList, PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { AnswerView, KillChoice, WhatIf } from '#core/lab-api/experiment/what-if.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import type { RunOrigin, StoryStep } from '#core/lab-api/views/story-views.ts';
+import type { KillMoment } from './kill-table.ts';
 import type { ResultSlide } from './result-slide.ts';
 import type { Script } from './script.ts';
 
@@ -37,11 +40,34 @@ export interface Answer {
   readonly changed?: { readonly recording: Replayed; readonly digest: number };
 }
 
-/** Answers a question without disturbing the lab, or returns why its runs could not be completed. @throws {TaskCancelledError} */
-export type Simulator = (
-  question: Question,
-  signal?: AbortSignal,
-) => Promise<Answer | { readonly failure: Message }>;
+/** A kill at every moment of a transaction or, with `choice`, at one. */
+export interface KillQuestion extends Script {
+  readonly kill: NonNullable<WhatIf['kill']>;
+  readonly choice?: KillChoice;
+}
+
+/** The result of a kill at every moment. */
+export interface KillAnswer {
+  /** `differs` if any moment has duplicates or missing records. */
+  readonly verdict: Answer['verdict'];
+  readonly moments: readonly KillMoment[];
+  readonly slide: Exclude<AnswerView, Failure>;
+}
+
+/** The reason why the runs of a question could not be completed. */
+export interface Failure {
+  readonly failure: Message;
+}
+
+/** Answers a question without disturbing the lab. For one kill, it returns the recording. @throws {TaskCancelledError} */
+export interface Simulator {
+  (
+    question: KillQuestion & { readonly choice: KillChoice },
+    control?: TaskControl,
+  ): Promise<Replayed | Failure>;
+  (question: KillQuestion, control?: TaskControl): Promise<KillAnswer | Failure>;
+  (question: Question, control?: TaskControl): Promise<Answer | Failure>;
+}
 
 /** A note of the original run. */
 export interface StepNote {
@@ -89,9 +115,11 @@ export interface Rerun {
 }
 
 /** Returns changes without the values that they replace. */
-export function toChanges({ settings, transactionVersion }: ChangeList): Changes {
+export function toChanges({ settings, transactionVersion, partitions, omitted }: ChangeList): Changes {
   return {
     settings: settings.map(({ was: _, ...change }) => change),
     transactionVersion: transactionVersion?.value,
+    partitions: partitions && { topic: partitions.topic, count: partitions.count },
+    omitted: omitted?.ref,
   };
 }

@@ -2,14 +2,20 @@
 
 import type { ExperimentStep, Omission } from '#core/lab-api/experiment/experiment.ts';
 import type { ChangeList } from '#core/lab-api/experiment/experiment-contract.ts';
-import type { ResultFigure } from '#core/lab-api/experiment/result-figure.ts';
+import type { ResultFigure, ResultVerdict } from '#core/lab-api/experiment/result-figure.ts';
 import { describeStep } from '#core/lab-api/texts/experiment/describe-steps.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import type { Bilingual } from '#core/lab-api/views/story-views.ts';
-import { describeChanges, describeDelivery, describeFinding, shorten } from './describe-findings.ts';
+import {
+  describeChanges,
+  describeDelivery,
+  describeFinding,
+  describeOmissions,
+  shorten,
+} from './describe-findings.ts';
 import { drawResults } from './draw-result.ts';
 import { type Difference, type Finding, type Findings, isFault, isNotable } from './findings.ts';
-import { formatResultText as format, type ResultTextKey } from './result-text.ts';
+import { formatResultText as format, inBoth, type ResultTextKey } from './result-text.ts';
 import type { ResultTopic, RunResult } from './run-result.ts';
 
 /** The number of further findings that the body names. */
@@ -24,6 +30,8 @@ export interface JudgedResult {
 /** A slide without a position in a history. */
 export interface ResultSlide extends Pick<ResultFigure, 'panels' | 'footnote'> {
   readonly text: Bilingual<{ readonly headline: string; readonly body: string }>;
+  /** Its first finding or difference, for a list of questions. */
+  readonly summary: ResultVerdict;
   /** The topic that it draws, and all whose names or records it can quote. */
   readonly topic: string | undefined;
   readonly quotedTopics: readonly string[];
@@ -44,11 +52,6 @@ interface Comparison {
   /** The steps that only the control could perform. */
   readonly skipped: readonly ExperimentStep[];
 }
-
-const inBoth = <T>(write: (language: ScenarioLanguage) => T): Bilingual<T> => ({
-  en: write('en'),
-  ko: write('ko'),
-});
 
 /** Returns the slide of a run, alone or below its control. */
 export function createSlide(
@@ -71,6 +74,7 @@ export function createSlide(
   const topic =
     focus?.topic ?? runs.map(({ result }) => findMainTopic(result, focus?.process)).findLast(Boolean);
   const topics = runs.map(({ result }) => result.topics.find(({ id }) => id === topic?.id));
+  const isDoubtful = remarks.includes('dependsOnTiming') || remarks.includes('notRepeated');
   const texts = inBoth((language) => {
     const { name: change = '', sentence = '' } = changes ? describeChanges(changes, language) : {};
     const params = {
@@ -81,7 +85,6 @@ export function createSlide(
     const tell = (each: (typeof told)[number]) => describeFinding(each, run.result, language);
     const summary = summarize(run, topics.at(-1), focus, language, !change || control !== undefined).text;
     const step = skipped[0] && shorten(describeStep(skipped[0], language, true), 40);
-    const missing = omissions.map((omission) => write(`omission.${omission}`)).join(', ');
     const body = [
       control && !first ? write('sentence', { clause: summary }) : [],
       also.map((each) => write('also', { clause: tell(each) })),
@@ -89,22 +92,29 @@ export function createSlide(
       step ? write('skipped', { step, count: skipped.length - 1 }) : [],
       remarks.map((key) => write(key)),
     ];
+    const clause = first ? tell(first) : control ? write('summary.same') : summary;
     return {
       headline: write(change ? 'with' : 'sentence', {
         clause: first ? tell(first) : control ? write('same') : summary,
       }),
       body: body.flat().join(' '),
       titles: control ? [write('title.control'), write('title.changed')] : [write('title.own')],
-      footnote: [
-        control ? [sentence, write('simulated')] : [],
-        missing ? write('omissions', { missing }) : [],
-      ]
-        .flat()
-        .join(' '),
+      footnote: [...(control ? [sentence, write('simulated')] : []), describeOmissions(omissions, language)]
+        .join(' ')
+        .trim(),
+      summary: isDoubtful ? write('summary.timing', { clause }) : clause,
     };
   });
+  const isWorse = first !== undefined && isFault(first.finding) && !('isGone' in first && first.isGone);
+  // A tick covers the whole changed run, and is given only to a change that brought it about.
+  const { tone } = summarize(run, topics.at(-1), focus, 'en', true);
+  const isBetter = tone === 'holds' && (!control || (first !== undefined && isNotable(first.finding)));
   return {
     text: inBoth((language) => ({ headline: texts[language].headline, body: texts[language].body })),
+    summary: {
+      tone: isWorse ? 'fails' : isBetter && !isDoubtful ? 'holds' : 'plain',
+      text: inBoth((language) => texts[language].summary),
+    },
     panels: drawResults(topics, focus).map((drawing, index) => {
       const { en, ko } = inBoth((language) =>
         summarize(runs[index] ?? run, topics[index], focus, language, true),

@@ -6,7 +6,7 @@ import type { ResultSlide } from './result-slide.ts';
 
 /** Returns the step that shows a slide at a position of a history. */
 export function toResultStep(
-  { text, topic, quotedTopics, ...drawn }: ResultSlide,
+  { text, topic, quotedTopics, panels, footnote }: ResultSlide,
   history: History,
   seq: Seq,
 ): StoryStep {
@@ -21,7 +21,7 @@ export function toResultStep(
     figure: {
       diagram: 'delivery',
       panels: topic === undefined ? [] : [{ clientIds: [], topics: [topic] }],
-      results: { ...drawn, quotedTopics: quoted.flat(), quotesDeletedRecords },
+      results: { panels, footnote, quotedTopics: quoted.flat(), quotesDeletedRecords },
     },
   };
 }

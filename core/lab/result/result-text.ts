@@ -1,5 +1,7 @@
 /** The texts of a result, as ICU messages. A result step stores them filled in. */
 import { createTextFormatter } from '#core/lab-api/texts/experiment/experiment-text.ts';
+import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
+import type { Bilingual } from '#core/lab-api/views/story-views.ts';
 
 const IS = '{records} {count, plural, one {is} other {are}}{isGone, select, true { {not}} other {}}';
 const RECEIVES = '{group} {isGone, select, true {no longer } other {}}receives';
@@ -44,6 +46,10 @@ const en = {
   'change.was': '{setting} for {process} (was {was})',
   'change.version': 'TV{value} (was TV{was})',
   'change.wasUnset': 'not set',
+  'change.partitions': '{count, plural, one {# partition} other {# partitions}} in {topic}',
+  'change.wasCount': '{change} (was {was, number})',
+  'change.omitted':
+    '{ordinal, plural, =1 {} other {the {ordinal, selectordinal, one {#st} two {#nd} few {#rd} other {#th}} }}“{step}” left out',
   and: '{a} and {b}',
   with: 'With {change}, {clause}.',
   sentence: '{clause}.',
@@ -61,6 +67,21 @@ const en = {
     '{hasAutoSends, select, true {Apart from auto-sends, the} other {The}} errors and the numbers of records are the same as in the original run.',
   deviated:
     'This run went differently than {isSimulated, select, true {its simulation, so it is not compared} other {its recording}}.',
+
+  'summary.same': 'The result is the same',
+  'summary.timing': '{clause} (depends on timing)',
+  'question.own': 'As you ran it',
+  'question.ownId': '{process} has its own transactional.id?',
+  'question.isolation': '{group} uses {value}?',
+  'question.idempotence': '{process} has {isOn, select, true {} other {no }}idempotence?',
+  'question.inFlight': '{process} has one request in flight?',
+  'question.acks': '{process} uses acks={acks}?',
+  'question.version':
+    'the cluster uses the {version, select, 1 {older} other {newer}} protocol, TV{version}?',
+  'question.kill':
+    '{process} is killed at any moment of {ordinal, selectordinal, =1 {a} one {its #st} two {its #nd} few {its #rd} other {its #th}} {isPlain, select, true {Send} other {transaction}}?',
+  'question.partitions': '{topic} has {count, number} partitions?',
+  'question.other': 'it runs with {change}?',
 
   'title.control': '{isRepeated, select, true {As you ran it} other {Without the change}}',
   'title.changed': 'With {change}',
@@ -121,6 +142,9 @@ const ko: Record<ResultTextKey, string> = {
   'change.was': '{process}의 {setting}(원래 값: {was})',
   'change.version': 'TV{value}(원래 값: TV{was})',
   'change.wasUnset': '미설정',
+  'change.partitions': '{topic}의 파티션 {count, number}개',
+  'change.wasCount': '{change}(원래 값: {was, number}개)',
+  'change.omitted': '{ordinal, plural, =1 {} other {#번째 }}“{step}” 생략',
   and: '{a}, {b}',
   with: '{change} 적용 시 {clause}.',
   sentence: '{clause}.',
@@ -138,6 +162,20 @@ const ko: Record<ResultTextKey, string> = {
   deviated:
     '이번 실행은 {isSimulated, select, true {시뮬레이션과 다르게 진행되어 비교하지 않습니다} other {기록과 다르게 진행되었습니다}}.',
 
+  'summary.same': '결과가 같습니다',
+  'summary.timing': '{clause}(타이밍에 따라 다름)',
+  'question.own': '실행한 그대로',
+  'question.ownId': '{process:이/가} 다른 transactional.id를 쓴다면?',
+  'question.isolation': '{group:이/가} {value}로 읽는다면?',
+  'question.idempotence': '{process}의 멱등성을 {isOn, select, true {켠다면} other {끈다면}}?',
+  'question.inFlight': '{process:이/가} 요청을 한 번에 하나만 보낸다면?',
+  'question.acks': '{process:이/가} acks={acks}로 보낸다면?',
+  'question.version': '클러스터가 {version, select, 1 {이전} other {새}} 프로토콜(TV{version})을 쓴다면?',
+  'question.kill':
+    '{process:이/가} {ordinal, plural, =1 {} other {#번째 }}{isPlain, select, true {전송} other {트랜잭션}} 도중 아무 때나 강제 종료된다면?',
+  'question.partitions': '{topic}의 파티션이 {count, number}개라면?',
+  'question.other': '{change} 적용 시에는?',
+
   'title.control': '{isRepeated, select, true {원래 설정} other {변경하지 않았을 때}}',
   'title.changed': '{change} 적용',
   'title.own': '이번 실행',
@@ -150,6 +188,11 @@ const ko: Record<ResultTextKey, string> = {
   'omission.laterSteps': '제한을 넘은 단계',
   'omission.unexported': '내보내지 않은 토픽의 단계',
 };
+
+/** Returns a value in each language. */
+export function inBoth<T>(write: (language: ScenarioLanguage) => T): Bilingual<T> {
+  return { en: write('en'), ko: write('ko') };
+}
 
 /** Formats one of the texts. */
 export const formatResultText = createTextFormatter({ en, ko });

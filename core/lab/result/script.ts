@@ -18,13 +18,19 @@ export interface Script {
   readonly lists: ReadonlyMap<string, readonly ListRecord[]>;
 }
 
+/** An experiment with a function that returns each of its lists. A list that was cut ends in nulls. */
+export interface ScriptSource {
+  readonly experiment: Experiment;
+  readList(list: ListSetting): Promise<readonly (ListRecord | null)[]>;
+}
+
 /**
  * Reads the lists of an experiment. One whose end was not kept is marked as cut.
  * @param createId Gives the lists new IDs.
  */
 export async function readScript(
   experiment: Experiment,
-  readList: (list: ListSetting) => Promise<readonly (ListRecord | null)[]>,
+  readList: ScriptSource['readList'],
   createId: (id: string) => string = (id) => id,
 ): Promise<Script> {
   const kept = new Map<string, { readonly id: string; readonly records: readonly ListRecord[] }>();
@@ -62,7 +68,7 @@ function withList(step: ExperimentStep, list: ListSetting): ExperimentStep {
 /** Returns an experiment whose steps start their clients with changed settings. Its outcomes are still those without the changes. */
 export function changeExperiment(
   experiment: Experiment,
-  { settings, transactionVersion }: Changes,
+  { settings, transactionVersion, partitions }: Changes,
 ): Experiment {
   const originals = listClients(experiment.steps);
   const latest = new Map<string, ProducerSettings>();
@@ -105,7 +111,32 @@ export function changeExperiment(
         return step;
     }
   });
-  return { ...experiment, steps, transactionVersion: transactionVersion ?? experiment.transactionVersion };
+  return {
+    ...experiment,
+    steps: partitions ? repartition(steps, partitions) : steps,
+    transactionVersion: transactionVersion ?? experiment.transactionVersion,
+  };
+}
+
+/** The partitions that a topic had keep their brokers, so that a killed broker still leads the same ones. */
+function repartition(steps: readonly ExperimentStep[], { topic, count }: NonNullable<Changes['partitions']>) {
+  const uses = steps.flatMap(({ topics }) => topics.filter(({ name }) => name === topic));
+  const had = uses.find((use) => use.replicas?.length)?.replicas ?? [[1]];
+  const replicas = Array.from({ length: count }, (_, index) => {
+    const last = had.at(-1) ?? [];
+    const shift = index - had.length + 1;
+    return had[index] ?? last.map((_, position) => last[(position + shift) % last.length] ?? 1);
+  });
+  return steps.map((step): ExperimentStep => {
+    const topics = step.topics.map((each) => (each.name === topic ? { ...each, replicas } : each));
+    if (step.call === 'topics.create' && step.input.topic === topic)
+      return { ...step, topics, input: { ...step.input, partitions: count } };
+    if (step.call !== 'sandbox.load') return { ...step, topics };
+    const created = step.input.topics.map((each) =>
+      each.name === topic ? { ...each, partitions: count } : each,
+    );
+    return { ...step, topics, input: { ...step.input, topics: created } };
+  });
 }
 
 /** Returns the settings in which a second instance differs from the first. */

@@ -2,15 +2,14 @@ import type { Task } from '#core/base/task.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
-import type { Experiment, MissingReason } from '#core/lab-api/experiment/experiment.ts';
+import type { MissingReason } from '#core/lab-api/experiment/experiment.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
-import type { ListSetting } from '#core/lab-api/records/list-setting.ts';
-import type { ListRecord } from '#core/lab-api/records/record-list.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import type { Note, Story, StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { ScriptSource } from '../result/script.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { DrawnSource } from '../views/drawn-source.ts';
 import type { StepTopicFilter } from '../views/story/project-story.ts';
@@ -28,10 +27,8 @@ export interface StoryRequest {
   readonly notes?: readonly Note[] | undefined;
 }
 
-/** A source's experiment with a function that returns each of its lists, or why it has none. A replaced list can end in nulls. */
-export type SourceExperiment =
-  | { readonly experiment: Experiment; readList(list: ListSetting): Promise<readonly (ListRecord | null)[]> }
-  | { readonly missing: MissingReason };
+/** A source's experiment, or why it has none. */
+export type SourceExperiment = ScriptSource | { readonly missing: MissingReason };
 
 /**
  * Anything that the window can show: the lab's cluster, a lesson's cluster, a remote cluster, or an opened directory or log snapshot.

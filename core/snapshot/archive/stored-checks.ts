@@ -41,6 +41,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   timelineForgotten: {},
   onlyLogs: {},
   notesOmitted: { count: number },
+  questionsOmitted: { count: number },
   internalTopicsRewritten: {},
   internalTopicsUnfiltered: {},
   selectedByName: { count: number },

@@ -5,6 +5,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
 import type { ResultFigure } from '#core/lab-api/experiment/result-figure.ts';
+import { KEPT_QUESTIONS_MAX, WHAT_IF } from '#core/lab-api/experiment/what-if.ts';
 import { listDrawnTopics } from '#core/lab-api/run-name.ts';
 import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
 import { type NarrationValues, omitTransactionTopics } from '#core/lab-api/views/moment-views.ts';
@@ -27,7 +28,10 @@ import { tryParseJson } from './text-entry.ts';
 import { createExportScope } from './timeline.ts';
 import { upgradeResultStep } from './upgrade-result-step.ts';
 
-const WITH_STEPS = v.looseObject({ steps: v.array(v.unknown()) });
+const WITH_STEPS = v.looseObject({
+  steps: v.array(v.unknown()),
+  questions: v.optional(v.array(v.unknown())),
+});
 const DERIVED_STEP = v.object({ narration: v.object({ kind: v.literal('moment') }) });
 /** A derived step of version 0.4.0 or earlier, which can be wrong, or one of 0.5.0 whose text no longer exists. */
 const OUTDATED_STEP = v.object({
@@ -131,7 +135,7 @@ function listTopics(step: StoryStep): readonly string[] {
 
 /**
  * Returns the story of the snapshot extracted to `folder`, or null if it has no valid one, and a check that reports what was skipped.
- * Steps are validated one by one, because a later version can write narration that this one lacks.
+ * Steps and questions are validated one by one, because a later version can write kinds that this one lacks.
  */
 export function readStory(
   disk: Disk,
@@ -154,9 +158,12 @@ export function parseStory(bytes: Buffer): ReturnType<typeof readStory> {
     .slice(0, STORY_LIMITS.steps)
     .map(upgradeResultStep)
     .filter((step) => v.is(STORY_STEP, step));
-  const parsed = v.safeParse(STORY, { ...stored, steps }, { abortEarly: true });
+  const { questions: asked = [] } = stored;
+  const questions = asked.slice(0, KEPT_QUESTIONS_MAX).filter((question) => v.is(WHAT_IF, question));
+  const kept = { ...stored, steps, ...(stored.questions && { questions }) };
+  const parsed = v.safeParse(STORY, kept, { abortEarly: true });
   if (!parsed.success) return invalid;
   const skipped = all.length - steps.length;
   const story = { ...parsed.output, isPartial: parsed.output.isPartial || skipped > 0 };
-  return { story, checks: checkSkipped(ARCHIVE_FILES.story, skipped) };
+  return { story, checks: checkSkipped(ARCHIVE_FILES.story, skipped + asked.length - questions.length) };
 }

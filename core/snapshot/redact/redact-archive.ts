@@ -45,6 +45,7 @@ const KEPT_CHECKS: ReadonlySet<SnapshotCheckName> = new Set([
   'deletedTopicsOmitted',
   'deletedRecordsOmitted',
   'notFilterable',
+  'questionsOmitted',
 ]);
 
 /** The file to write, and the facilities that redaction needs. */

@@ -14,6 +14,7 @@ import {
   listActors,
   mergeRefreshed,
 } from '#core/lab-api/experiment/experiment-clients.ts';
+import { findStep, listTopics } from '#core/lab-api/experiment/experiment-parts.ts';
 import { addOutcomes } from '#core/lab-api/experiment/outcome.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { formatExperiment, parseExperiment } from '../archive/stored-experiment.ts';
@@ -69,8 +70,17 @@ function selectBase({ experiment: all, changes }: NonNullable<Experiment['base']
   const experiment = new StepSelector(all, { ...exported, selection }).select();
   const letters = experiment.steps.flatMap(({ started }) => started);
   const settings = changes.settings.filter(({ process }) => letters.includes(process));
-  const isChanged = settings.length > 0 || changes.transactionVersion !== undefined;
-  return isChanged && letters.length > 0 ? { experiment, changes: { ...changes, settings } } : undefined;
+  const { transactionVersion, partitions, omitted } = changes;
+  const findTime = ({ steps }: Experiment) => omitted && findStep(steps, omitted)?.atMs;
+  const kept = {
+    settings,
+    transactionVersion,
+    partitions:
+      partitions && listTopics(experiment.steps).includes(partitions.topic) ? partitions : undefined,
+    omitted: findTime(experiment) === findTime(all) ? omitted : undefined,
+  };
+  const isChanged = (settings[0] ?? transactionVersion ?? kept.partitions ?? kept.omitted) !== undefined;
+  return isChanged && letters.length > 0 ? { experiment, changes: kept } : undefined;
 }
 
 class StepSelector {

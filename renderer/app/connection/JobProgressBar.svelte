@@ -33,7 +33,7 @@
   <div class="job">
     <p role="status">
       {status}
-      {#if progress.totalBytes !== null}
+      {#if progress.totalBytes !== null && progress.phase !== 'compare'}
         <span class="mono">
           {text.t('snapshots.progress', {
             done: formatBytes(progress.doneBytes),

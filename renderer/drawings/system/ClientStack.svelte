@@ -3,6 +3,7 @@
 
   import { type Snippet, untrack } from 'svelte';
   import { EXTERNAL_CLIENTS_MAX, isExternalInstance } from '#core/base/external-process.ts';
+  import { qualifyGuarantee } from '#core/lab-api/guarantee.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
@@ -22,7 +23,6 @@
   import { foldToFit } from './card-folding.svelte.ts';
   import { findLateEnd } from './cause-labels.ts';
   import { countSeconds, formatClientName, isFencedAfterEnd } from './client-labels.ts';
-  import { qualifyGuarantee } from './guarantee.ts';
   import { describeMessage, findLastSent, getMessageColour, isRoutine } from './message-labels.ts';
   import ReceivedRecords from './ReceivedRecords.svelte';
   import { type CardSize, listFolded, listFrames, sizeCards } from './system-focus.ts';

@@ -54,12 +54,12 @@ export function hasDeparted({ status }: SystemClient): boolean {
   return DEPARTED_STATUSES.includes(status) || status === 'disconnected';
 }
 
-/** A producer whose connection now serves another transactional ID is only disconnected. An open transaction or session still needs its card. */
+/** A producer whose connection now serves another transactional ID is only disconnected. An open transaction or session still needs its card, and so does a client that was restored for the user to restart. */
 function hasFinished(
   { status, transactionalId, heldEpoch, expiresAtMs }: SystemClient,
   { transactions }: SystemView,
 ): boolean {
-  if (expiresAtMs !== undefined) return false;
+  if (expiresAtMs !== undefined || status === 'stopped') return false;
   const state = transactions.find((each) => each.transactionalId === transactionalId)?.state;
   if (state === 'Ongoing' && heldEpoch?.standing === 'current') return false;
   return DEPARTED_STATUSES.includes(status) || (status === 'disconnected' && state !== undefined);

@@ -1,6 +1,7 @@
 /** Limits the fault editor to rules that can fire. */
+
+import { classifyGuarantee, getAcks } from '#core/lab-api/guarantee.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
-import { classifyGuarantee, getAcks } from '../../drawings/system/guarantee.ts';
 import { ANY_API, type FaultForm } from './fault-rules.ts';
 
 type Sender = Pick<ProcessView, 'role' | 'settings' | 'transactionVersion'>;

@@ -37,17 +37,20 @@
 
 <h1 class="sr-only">{text.t('area.sandbox')}</h1>
 <KnownContent known={sandbox.known}>
-  <div class="header" style:height={heldHeight} style:overflow-y={heldHeight && 'auto'} bind:this={header}>
-    <Headline>
-      <BackToLesson />
-      <Button disabled={cursor.isPast} onclick={() => (recipes.isListOpen = true)}
-        >{text.t('sandbox.suggestions')}</Button
-      >
-    </Headline>
-    {#if labWindow.presented === null}
-      <NextBar />
-    {/if}
-  </div>
+  <!-- An answer has a headline of its own. -->
+  {#if sandbox.tab !== 'whatIf'}
+    <div class="header" style:height={heldHeight} style:overflow-y={heldHeight && 'auto'} bind:this={header}>
+      <Headline>
+        <BackToLesson />
+        <Button disabled={cursor.isPast} onclick={() => (recipes.isListOpen = true)}
+          >{text.t('sandbox.suggestions')}</Button
+        >
+      </Headline>
+      {#if labWindow.presented === null}
+        <NextBar />
+      {/if}
+    </div>
+  {/if}
   <SandboxTabs>
     <span class="space"></span>
     {#if labStore.autoProducers.length > 0}

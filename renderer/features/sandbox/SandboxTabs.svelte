@@ -21,6 +21,7 @@
   import StartAfresh from './StartAfresh.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
   import SteppingControls from './stepping/SteppingControls.svelte';
+  import WhatIfTab from './what-if/WhatIfTab.svelte';
 
   /** `children` follow the tabs in their bar. */
   const { children }: { readonly children: Snippet } = $props();
@@ -32,6 +33,8 @@
   const selected = $derived(process ?? sandbox.external);
   const tabs = $derived(TABS.filter((id) => id !== 'replicas' || session.brokerCount > 1));
   const tab = $derived(tabs.includes(sandbox.tab) ? sandbox.tab : 'system');
+  /** The other tabs measure on clusters of their own. */
+  const isLive = $derived(tab !== 'compare' && tab !== 'whatIf');
   const system = $derived(labStore.system.value);
   let panel: HTMLElement | undefined = $state();
 </script>
@@ -39,6 +42,8 @@
 {#snippet diagram()}
   {#if tab === 'compare'}
     <CompareTab />
+  {:else if tab === 'whatIf'}
+    <WhatIfTab />
   {:else if tab === 'replicas' && topic}
     <ReplicasTab {topic} />
   {:else if tab === 'replicas' || selected === undefined}
@@ -65,7 +70,9 @@
       selected={tab}
       onSelect={(id) => (sandbox.tab = id)}
     />
-    <SteppingControls />
+    {#if isLive}
+      <SteppingControls />
+    {/if}
     {@render children()}
     {#if tab === 'replicas' && topic}
       <Select
@@ -79,7 +86,7 @@
     {/if}
     {#if tab === 'system'}
       <ImageMenu name="system" getTarget={() => panel} />
-    {:else}
+    {:else if isLive}
       <BrokerControls />
     {/if}
     <!-- A restored lab has no steps yet, and its headline offers the last run under the same label. -->
@@ -91,7 +98,7 @@
     <StartAfresh />
   </div>
   <div class="body">
-    {#if tab !== 'system' && system}
+    {#if tab !== 'system' && tab !== 'whatIf' && system}
       <section class="clients" aria-label={t('sandbox.clients')}>
         <div class="bar"><b class="space">{t('sandbox.clients')}</b><AddClient kind="producer" /></div>
         <ClientStack
@@ -113,7 +120,7 @@
       </section>
     {/if}
     <div
-      class="fill-column panel"
+      class={['fill-column panel', { wide: tab === 'whatIf' }]}
       data-image
       role="tabpanel"
       aria-label={t(`sandbox.tab.${tab}`)}
@@ -163,6 +170,11 @@
   }
   .panel {
     overflow: auto;
+  }
+  .wide {
+    margin-top: 6px;
+    border-top: 1px solid var(--line);
+    border-radius: 0 0 var(--r-3) var(--r-3);
   }
   .clients + .panel {
     margin-top: 6px;

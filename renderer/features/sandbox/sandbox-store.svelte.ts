@@ -6,6 +6,7 @@ import { EXTERNAL_CLIENTS_MAX, isExternalProcess } from '#core/base/external-pro
 import { findFreeName } from '#core/base/free-name.ts';
 import type { Known } from '#core/base/known.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+import type { Guarantee } from '#core/lab-api/guarantee.ts';
 import type { ConsumerSettings, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { HeadlineView, MomentName } from '#core/lab-api/views/moment-views.ts';
@@ -13,7 +14,6 @@ import { desktop } from '../../app/connection/desktop.ts';
 import { combineKnown, loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import { isPageReloading } from '../../app/saved-view.ts';
-import type { Guarantee } from '../../drawings/system/guarantee.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { GUARANTEES } from './producer/producer-form.ts';
 import { KeptEdits } from './records/kept-edits.svelte.ts';
@@ -21,7 +21,7 @@ import { RecordsEditor, type RecordsMode } from './records/records-editor.svelte
 import { SteppingStore } from './stepping/stepping-store.svelte.ts';
 
 /** The tabs of the main panel. */
-export const TABS = ['system', 'sequence', 'batches', 'compare', 'replicas'] as const;
+export const TABS = ['system', 'sequence', 'batches', 'compare', 'replicas', 'whatIf'] as const;
 
 /** Returns the diagram scope of one client's live events, including those of its application's consumer. */
 export function createClientScope({ id, clientId }: Pick<ProcessView, 'id' | 'clientId'>): DiagramScope {

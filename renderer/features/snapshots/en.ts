@@ -73,6 +73,8 @@ export const snapshotsEn = {
   'snapshots.check.onlyLogs': 'The source has only logs, so the snapshot has no timeline or requests.',
   'snapshots.check.notesOmitted':
     '{count, plural, one {# note is omitted, because it is} other {# notes are omitted, because they are}} attached to a moment, a record or a topic that the file does not include.',
+  'snapshots.check.questionsOmitted':
+    '{count, plural, one {# What if slide is} other {# What if slides are}} omitted, because the answer cannot be computed from the steps and records in the file.',
   'snapshots.check.redacted':
     'Keys, values and header values are redacted. The file omits requests, process output and lesson results. It still contains topic names, client IDs, transactional IDs, group names, header keys, host addresses and settings other than passwords. It also keeps your title, description and notes, the text of an exported lesson, and the original record sizes that the timeline shows.',
   'snapshots.check.notRedactable':
@@ -115,6 +117,7 @@ export const snapshotsEn = {
   'snapshots.phase.read': 'Reading the logs',
   'snapshots.phase.records': 'Saving the records',
   'snapshots.phase.redact': 'Redacting the records',
+  'snapshots.phase.compare': 'Working out the What if slides',
   'snapshots.phase.fetch': 'Downloading',
   'snapshots.phase.receive': 'Uploading',
   'snapshots.progress': '{done} of {total}',
@@ -187,6 +190,8 @@ export const snapshotsEn = {
     'Include the {count, plural, one {# record} other {# records}} of your lists that {count, plural, one {was} other {were}} never sent, as for an exercise',
   'export.experiment':
     '{state, select, whole {This file can be run again, because it includes your sandbox steps.} partial {This file can be run again, without the steps that involve data it leaves out.} redacted {A redacted file cannot be run again.} unexported {This file cannot be run again, because its steps need data that it leaves out.} older {This file cannot be run again, because the original has no sandbox steps.} tooLarge {This file cannot be run again, because the experiment is too large.} other {This file cannot be run again, because a step or a list is not valid.}}',
+  'export.questions':
+    '{isRedacted, select, true {A redacted file has no What if slides.} other {The file ends with {count, plural, one {# What if slide} other {# What if slides}}.}}',
   'export.rewound':
     'You are viewing an earlier moment, but the file also includes everything that has happened since then.',
   'export.wholeRun': 'The file also includes the steps that come after the step that you are viewing.',

@@ -69,6 +69,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.onlyLogs': '원본에 로그만 있어 스냅샷에는 타임라인과 요청이 없습니다.',
   'snapshots.check.notesOmitted':
     '메모 {count, number}개는 메모를 붙인 시점, 레코드 또는 토픽이 파일에 없어 제외됩니다.',
+  'snapshots.check.questionsOmitted':
+    '‘만약에’ 슬라이드 {count, number}개는 파일에 담긴 단계와 레코드로 답을 구할 수 없어 제외됩니다.',
   'snapshots.check.redacted':
     '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽 이름, 클라이언트 ID, 트랜잭션 ID, 그룹 이름, 헤더 키, 호스트 주소, 설정(비밀번호 제외)은 그대로 남습니다. 타임라인의 레코드 크기와 레슨 본문, 직접 입력한 제목·설명·메모도 남습니다.',
   'snapshots.check.notRedactable':
@@ -109,6 +111,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.phase.read': '로그를 읽는 중',
   'snapshots.phase.records': '레코드를 파일에 저장 중',
   'snapshots.phase.redact': '레코드를 마스킹하는 중',
+  'snapshots.phase.compare': '‘만약에’ 슬라이드를 계산하는 중',
   'snapshots.phase.fetch': '다운로드 중',
   'snapshots.phase.receive': '업로드 중',
   'snapshots.progress': '{total} 중 {done}',
@@ -179,6 +182,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.unsentRecords': '목록에서 보낸 적 없는 레코드 {count, number}개도 담기(실습 과제용)',
   'export.experiment':
     '{state, select, whole {샌드박스에서 한 조작이 담기므로 이 파일은 다시 실행할 수 있습니다.} partial {이 파일은 다시 실행할 수 있지만, 담기지 않는 데이터와 관련된 단계는 빠집니다.} redacted {마스킹한 파일은 다시 실행할 수 없습니다.} unexported {필요한 데이터가 담기지 않아 이 파일은 다시 실행할 수 없습니다.} older {원본에 샌드박스 조작 기록이 없어 이 파일은 다시 실행할 수 없습니다.} tooLarge {실험이 너무 커서 이 파일은 다시 실행할 수 없습니다.} other {올바르지 않은 단계나 목록이 있어 이 파일은 다시 실행할 수 없습니다.}}',
+  'export.questions':
+    '{isRedacted, select, true {마스킹한 파일에는 ‘만약에’ 슬라이드가 담기지 않습니다.} other {파일 끝에 ‘만약에’ 슬라이드 {count, number}개가 담깁니다.}}',
   'export.rewound': '지금은 지난 시점을 보고 있지만, 파일에는 그 뒤에 일어난 일까지 모두 담깁니다.',
   'export.wholeRun': '지금 보고 있는 단계뿐 아니라 이후 단계도 파일에 담깁니다.',
   'export.stepLimit':

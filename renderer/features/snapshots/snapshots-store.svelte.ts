@@ -428,8 +428,9 @@ export class SnapshotsStore {
     const number = ++this.#planCount;
     const { isDialogOpen } = this;
     const selection = await this.#buildSelection();
-    const { notes } = this.draft.text;
-    const plan = selection && (await this.#session.call('snapshots.plan', { ...selection, notes }));
+    const { notes, questions } = this.draft.text;
+    const plan =
+      selection && (await this.#session.call('snapshots.plan', { ...selection, notes, questions }));
     if (number !== this.#planCount) return plan;
     const run = plan?.recipe ?? this.#openingRun;
     // Before the dialog opens, the user has chosen nothing, so text that was typed for earlier work must not move.

@@ -36,7 +36,7 @@ export const sourcesEn = {
   'savedRun.temporary': 'temporary lab',
   'savedRun.origin':
     '{kind, select, rehearsal {Rehearsal} corrected {Corrected} other {Variant}}{hasChange, select, true { with {change}} other {}}',
-  'savedRun.replay': 'Replay that run',
+  'savedRun.replay': 'Open that run',
   'savedRun.list': 'Saved runs',
   'savedRun.open': 'Saved run: {title}',
   'savedRun.space': '{count, plural, one {# run} other {# runs}}, {size} of {max} MiB',

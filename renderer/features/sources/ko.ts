@@ -37,7 +37,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'savedRun.temporary': '임시 실습 환경',
   'savedRun.origin':
     '{hasChange, select, true {{change} } other {}}{kind, select, rehearsal {리허설} corrected {수정본} other {변경본}}',
-  'savedRun.replay': '이전 실행 다시 보기',
+  'savedRun.replay': '이전 실행 열기',
   'savedRun.list': '저장된 실행',
   'savedRun.open': '저장된 실행: {title}',
   'savedRun.space': '{count, number}개, {max} MiB 중 {size}',

@@ -140,6 +140,9 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rerun.exited': '시뮬레이션 프로세스가 예기치 않게 종료되었습니다({status}).',
   'lab.rerun.stalled':
     '기록에서 이 단계가 끝난 시점이 한참 지났는데도 클라이언트가 계속 기다리고 있었습니다.',
+  'lab.whatIf.notApplicable': '질문에 필요한 클라이언트, 토픽 또는 단계가 실험에 없습니다.',
+  'lab.whatIf.notDelivered':
+    '강제 종료하지 않아도 이 레코드는 한 번씩 전달되지 않으므로 강제 종료의 영향을 측정할 수 없습니다.',
   'lab.copy.noLogs': '스냅샷에 로그가 없습니다.',
   'lab.copy.corrupt': '스냅샷의 로그나 토픽 설정이 손상되었거나 일부가 빠져 있습니다.',
   'lab.copy.tooLarge': '스냅샷의 파티션이 {max}개를 넘습니다.',

@@ -265,10 +265,12 @@ export class ReasonCheck {
         const next = owner && { running: 'commit', paused: 'resume', dead: 'restart' }[owner.state];
         return isRead && toProcessLabel(owner?.id ?? null) === values['owner'] && next === values['next'];
       }
-      case 'startedAtEnd':
-        return (
-          isAtEnd && reset === 'latest' && log.length > 0 && (await consumer.listReceived()).length === 0
-        );
+      case 'startedAtEnd': {
+        // It can have received records of a partition that another member has since taken over.
+        const own = await consumer.listReceived();
+        const hasReceived = logs.flat().some(({ value }) => value !== null && own.includes(value));
+        return isAtEnd && reset === 'latest' && log.length > 0 && !hasReceived;
+      }
       case 'caughtUp':
         return isAtEnd;
       default:

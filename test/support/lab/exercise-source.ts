@@ -19,7 +19,7 @@ type SourceCallName = Exclude<
   | 'opened.openSample'
   | 'opened.close'
   | 'snapshots.startCopy'
-  | 'experiments.start'
+  | `experiments.${'start' | 'listQuestions' | 'answer'}`
 >;
 
 /** The outcome of `exerciseSource`. */

@@ -3,7 +3,8 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { SeededRandom } from '#core/base/seeded-random.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { listTopicNotes, type Note, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { listTopicNotes, type StoryText, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { deleteRecords } from './delete-records.ts';
 import type { ReplayLab } from './replay-lab.ts';
@@ -31,7 +32,17 @@ export interface MarkedTopic {
 /** A text that belongs to one topic. The contents of a record, and a note on it, also have its place. */
 export interface Marker {
   readonly text: string;
-  readonly kind: 'key' | 'value' | 'header' | 'id' | 'group' | 'client' | 'note' | 'stepnote' | 'unsent';
+  readonly kind:
+    | 'key'
+    | 'value'
+    | 'header'
+    | 'id'
+    | 'group'
+    | 'client'
+    | 'note'
+    | 'stepnote'
+    | 'unsent'
+    | 'question';
   readonly topic: MarkedTopic;
   readonly visit: number;
   place?: { readonly partition: number; readonly offset: number } | undefined;
@@ -84,13 +95,14 @@ export class MarkedLab {
     return items[this.#random.nextInt(items.length)] as T;
   }
 
-  /** Returns the notes that the Export dialog passes for the lab. */
-  async listNotes(): Promise<readonly Note[]> {
+  /** Returns the notes and the kept questions that the Export dialog passes for the lab. */
+  async readText(): Promise<StoryText> {
     const { calls } = this.#driver;
     const drafts = await calls['snapshots.listDrafts'](null);
     const topics = await calls['snapshots.listNoteTopics'](null);
-    const { notes = [] } = drafts.find(({ key }) => key === this.#visitKey) ?? {};
-    return [...notes, ...topics.flatMap((topic) => listTopicNotes(drafts, topic))];
+    const { notes = [], questions } = drafts.find(({ key }) => key === this.#visitKey) ?? {};
+    const all = [...notes, ...topics.flatMap((topic) => listTopicNotes(drafts, topic))];
+    return { title: '', description: '', notes: all, questions };
   }
 
   get #lab(): StepLab {
@@ -214,6 +226,18 @@ export class MarkedLab {
     });
     await lab.think(400);
     for (const process of [id, consumer.id]) await lab.press('producers.kill', { process });
+    await this.#keepQuestion(topic, consumer.id);
+  }
+
+  /** Keeps the visit's one question, because each export has to answer it. */
+  async #keepQuestion(topic: MarkedTopic, processId: string): Promise<void> {
+    const { calls } = this.#driver;
+    const draft = (await calls['snapshots.listDrafts'](null)).find(({ key }) => key === this.#visitKey);
+    const value = this.#mark('question', topic).text;
+    const questions = [
+      { topic: topic.name, settings: [{ process: toProcessLabel(processId), key: 'group.id', value }] },
+    ];
+    await calls['snapshots.saveDraft']({ ...NO_TEXT, key: this.#visitKey, notes: [], ...draft, questions });
   }
 
   /** Leaves a card with a list, whose first two records went to both topics in one transaction. It draws no random number. */
@@ -221,7 +245,7 @@ export class MarkedLab {
     const { call } = this.#driver;
     const lab = this.#lab;
     const other = await this.#requireTopic(TOPIC_NAMES.find((name) => name !== own.name) ?? '');
-    const round = this.markers.length;
+    const round = this.markers.filter(({ kind }) => kind !== 'question').length;
     const settings = { ...DEFAULT_SETTINGS, transactionalId: `list-${round}`, topic: own.name };
     const { id } = await call('producers.start', settings);
     await lab.think(400);
@@ -294,9 +318,9 @@ export class MarkedLab {
       ],
       [this.#visitKey, { seq, text: this.#mark('stepnote', topic).text }],
     ] as const) {
-      const { notes = [] } =
+      const { notes = [], questions } =
         (await calls['snapshots.listDrafts'](null)).find((each) => each.key === key) ?? {};
-      await calls['snapshots.saveDraft']({ ...NO_TEXT, key, notes: [...notes, note] });
+      await calls['snapshots.saveDraft']({ ...NO_TEXT, key, notes: [...notes, note], questions });
     }
   }
 

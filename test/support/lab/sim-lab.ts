@@ -11,7 +11,7 @@ import { startAfresh } from '#core/lab/commands/start-afresh.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { answerQuestion } from '#core/lab/player/simulation/answer-question.ts';
 import { WorkerLauncher } from '#core/lab/player/simulation/worker-launcher.ts';
-import type { Simulator } from '#core/lab/result/rerun.ts';
+import type { Question, Simulator } from '#core/lab/result/rerun.ts';
 import type { LabContext } from '#core/lab/runs/lab-context.ts';
 import { toRunSourceId } from '#core/lab/runs/scenarios/run-source.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
@@ -62,10 +62,11 @@ export class SimLab {
       Lab.start({
         platform,
         launcher: new WorkerLauncher(platform, THIS_PROCESS),
-        async simulate(question) {
-          sim.latestAnswer = await takeNoTime(answerQuestion({ ...THIS_PROCESS, brokerConfig }, question));
-          return sim.latestAnswer;
-        },
+        simulate: (async (question: Question) => {
+          const answer = await takeNoTime(answerQuestion({ ...THIS_PROCESS, brokerConfig }, question));
+          if ('played' in answer || 'failure' in answer) sim.latestAnswer = answer;
+          return answer;
+        }) as Simulator,
         scenarios: CATALOGUE,
         lessons: LESSONS,
         createClusterDirectory() {

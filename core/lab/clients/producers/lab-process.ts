@@ -95,6 +95,8 @@ export class LabProcess implements ProcessListener {
   pausedOsState: string | null = null;
   /** Where a restart continues its list. Its other instances share it. */
   listCheckpoint = new Checkpoint();
+  /** Where a restart continues its pattern, unless a transactional ID decides that. */
+  readonly ownNumbers = new Checkpoint();
   readonly #options: LabProcessOptions;
   /** The commands that await a response, by command ID. */
   readonly #pending = new Map<
@@ -185,6 +187,10 @@ export class LabProcess implements ProcessListener {
   get listPosition(): number {
     return this.#listPosition;
   }
+  /** The index at which a restart would continue its list. */
+  get restartPosition(): number {
+    return this.listCheckpoint.findStart(this.settings);
+  }
   /** The number of sends that auto mode has begun since the launch. */
   get autoSendCount(): number {
     return this.#autoSendCount;
@@ -242,8 +248,10 @@ export class LabProcess implements ProcessListener {
       // Until now, an older instance could still commit.
       const record = takeOver(this);
       this.#generatedCount = record.number;
+      this.ownNumbers.report(record.number);
       this.#letter = record.letter;
-      if (this.settings.list) this.#sendList(this.listCheckpoint.committed, true);
+      this.listCheckpoint.report(this.restartPosition);
+      if (this.settings.list) this.#sendList(this.restartPosition, true);
       if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
       this.command({ kind: 'continueAfter', record }).catch(() => undefined);
       this.#advance({ kind: 'initialised' });
@@ -259,19 +267,18 @@ export class LabProcess implements ProcessListener {
   announceStopped(): void {
     this.#publishSettings({ isLaunch: true });
     this.onExit(null);
-    this.#listPosition = this.listCheckpoint.committed;
+    this.#listPosition = this.restartPosition;
     this.noteCheckpoint();
     this.#print('settings restored; not started');
   }
 
   /** Publishes the checkpoint of its list if a commit has moved it. */
   noteCheckpoint(): void {
-    if (this.settings.list && this.listCheckpoint.committed !== this.#publishedCheckpoint)
-      this.#publishCounts();
+    if (this.settings.list && this.restartPosition !== this.#publishedCheckpoint) this.#publishCounts();
   }
 
   #publishCounts(): void {
-    const { committed } = this.listCheckpoint;
+    const committed = this.restartPosition;
     this.#publishedCheckpoint = committed;
     this.#options.bus.publish('process.counted', {
       process: this.id,
@@ -580,7 +587,7 @@ export class LabProcess implements ProcessListener {
   }
 
   #count(report: Extract<ProducerReport, { kind: 'recordCounts' }>): void {
-    const { generated, pending, listPosition } = report;
+    const { generated, pending, listPosition, unconfirmed } = report;
     this.#autoSendCount = report.autoSendCount;
     const position = this.#listChanges > 0 ? this.#listPosition : listPosition;
     if (
@@ -592,7 +599,9 @@ export class LabProcess implements ProcessListener {
     this.#generatedCount = generated;
     this.#pendingRecords = pending;
     this.#listPosition = position;
-    if (this.settings.transactionalId === null) this.listCheckpoint.committed = position;
+    this.ownNumbers.report(generated, unconfirmed.generated);
+    if (this.settings.transactionalId === null)
+      this.listCheckpoint.report(position, this.#listChanges > 0 ? 0 : unconfirmed.listed);
     this.#publishCounts();
     this.#stopAutoAtEnd();
   }

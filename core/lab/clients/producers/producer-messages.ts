@@ -156,6 +156,8 @@ export type ProducerReport =
       readonly listPosition: number;
       readonly autoSendCount: number;
       readonly pending: number;
+      /** The number of records of its pattern, and of its list, from the first pending one on. */
+      readonly unconfirmed: { readonly generated: number; readonly listed: number };
     }
   | ({ readonly kind: 'records' } & RecordsReport)
   /** Accumulator events, in order. */

@@ -94,6 +94,9 @@ export class ProducerWorker {
   #listPosition = 0;
   #autoSendCount = 0;
   #pendingRecords = 0;
+  /** The `{n}` of each pending record of the pattern, and the index of each of the list, in ascending order. */
+  readonly #pendingNumbers = new Set<number>();
+  #pendingIndexes = new Set<number>();
   #isCountReportDue = false;
   #auto: AutoSettings = { transactionsPerSecond: 0, recordsPerTransaction: 1 };
   #stopAuto: Cancel = () => undefined;
@@ -222,6 +225,7 @@ export class ProducerWorker {
       case 'setList':
         this.#list = command.list ?? this.#list;
         this.#listPosition = command.position ?? this.#listPosition;
+        if (command.position !== undefined) this.#pendingIndexes = new Set();
         return;
       case 'setAuto':
         return this.#setAuto(command.auto);
@@ -356,12 +360,12 @@ export class ProducerWorker {
     this.#sentInTransaction += records.length;
     // Give all records the same timestamp, so that record sizes and batch boundaries do not depend on the machine's speed.
     const timestamp = this.#context.clock.nowMs();
-    const sends = records.map((record) =>
-      this.#sendRecord(producer, { ...toProducerRecord(record, topic), timestamp }, record.origin ?? null),
-    );
-    this.#addPendingRecords(sends.length);
     const outcomes = await Promise.allSettled(
-      sends.map((send) => send.finally(() => this.#addPendingRecords(-1))),
+      records.map((record) => {
+        const { origin = null } = record;
+        const sending = this.#sendRecord(producer, { ...toProducerRecord(record, topic), timestamp }, origin);
+        return sending.finally(this.#markPending(origin));
+      }),
     );
     const metadata = outcomes.filter((outcome) => outcome.status === 'fulfilled').map(({ value }) => value);
     for (const { partition, offset } of metadata) acknowledged.push({ partition, offset });
@@ -396,6 +400,18 @@ export class ProducerWorker {
     this.#print(`send(): ${pluralize(await this.#sendAsync(take), 'record')}`);
   }
 
+  /** Counts a record as pending until the result is called. */
+  #markPending(origin: RecordOrigin): () => void {
+    const name = origin && 'number' in origin ? origin : undefined;
+    const pending = name?.letter === '' ? this.#pendingIndexes : this.#pendingNumbers;
+    if (name) pending.add(name.number);
+    this.#addPendingRecords(1);
+    return () => {
+      if (name) pending.delete(name.number);
+      this.#addPendingRecords(-1);
+    };
+  }
+
   /** Reports the counts in a microtask, so that a completed batch causes one report instead of one per record. */
   #addPendingRecords(change: number): void {
     this.#pendingRecords += change;
@@ -403,12 +419,15 @@ export class ProducerWorker {
     this.#isCountReportDue = true;
     queueMicrotask(() => {
       this.#isCountReportDue = false;
+      const [number = this.#generatedCount + 1] = this.#pendingNumbers;
+      const [index = this.#listPosition] = this.#pendingIndexes;
       this.#context.report({
         kind: 'recordCounts',
         generated: this.#generatedCount,
         listPosition: this.#listPosition,
         autoSendCount: this.#autoSendCount,
         pending: this.#pendingRecords,
+        unconfirmed: { generated: this.#generatedCount + 1 - number, listed: this.#listPosition - index },
       });
     });
   }

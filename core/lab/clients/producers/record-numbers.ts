@@ -94,7 +94,8 @@ export class RecordNumbers {
     const earlier = id === null ? this.#byProcess.get(holder) : progress?.series;
     const series = earlier?.topic === topic ? earlier : this.#startSeries(topic);
     // Numbering restarts with a new letter. If the first record were y-4, records y-1 to y-3 would seem lost.
-    const number = progress?.numbers.committed ?? (series === earlier ? holder.generatedCount : 0);
+    const checkpoint = progress?.numbers ?? (series === earlier ? holder.ownNumbers : undefined);
+    const number = checkpoint?.findStart(holder.settings) ?? 0;
     if (id === null) this.#byProcess.set(holder, series);
     else {
       this.#byProcess.delete(holder);
@@ -132,8 +133,8 @@ export class RecordNumbers {
         const { holder, isCommitting } = progress;
         if (holder?.id !== data.process || holder.settings.transactionalId !== id) continue;
         if (isCommitting && data.state === 'READY') {
-          progress.numbers.committed = holder.generatedCount;
-          holder.listCheckpoint.committed = holder.listPosition;
+          progress.numbers.report(holder.generatedCount);
+          holder.listCheckpoint.report(holder.listPosition);
         }
         progress.isCommitting = data.state === 'COMMITTING_TRANSACTION';
       }

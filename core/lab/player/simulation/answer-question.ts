@@ -1,14 +1,26 @@
 /** Answers a question by measurement: it plays the steps without and with the changes, and compares the two results. */
 import { describeError } from '#core/base/message.ts';
+import type { TaskControl } from '#core/base/task.ts';
 import { loadXxh3 } from '#core/base/xxh3.ts';
 import type { Outcome } from '#core/lab-api/experiment/experiment.ts';
 import type { ChangeList, PlayedStep } from '#core/lab-api/experiment/experiment-contract.ts';
+import { findStep } from '#core/lab-api/experiment/experiment-parts.ts';
 import { addOutcomes, isSameOutcome, NO_OUTCOME, toRecorded } from '#core/lab-api/experiment/outcome.ts';
 import { digestFindings, listDifferences, listUnequalAutoSends } from '../../result/findings.ts';
-import { type Answer, type Question, type Replayed, type Simulator, toChanges } from '../../result/rerun.ts';
+import {
+  type Answer,
+  type Failure,
+  type KillAnswer,
+  type KillQuestion,
+  type Question,
+  type Replayed,
+  toChanges,
+} from '../../result/rerun.ts';
 import { createSlide } from '../../result/result-slide.ts';
 import type { ResultTextKey } from '../../result/result-text.ts';
 import { changeExperiment, type Script } from '../../result/script.ts';
+import { answerKills } from './answer-kills.ts';
+import { simulateKill } from './kill-trial.ts';
 import {
   IncompleteRunError,
   type RunOptions,
@@ -18,10 +30,18 @@ import {
 } from './simulated-run.ts';
 
 /** Implements `Simulator` in this process, which it keeps busy for seconds. */
-export async function answerQuestion(host: SimulationHost, question: Question): ReturnType<Simulator> {
+export async function answerQuestion(
+  host: SimulationHost,
+  question: Question | KillQuestion,
+  onProgress?: TaskControl['onProgress'],
+): Promise<Answer | KillAnswer | Replayed | Failure> {
   // Compiling WebAssembly takes real time, which must not advance the simulated clock while a broker starts.
   await loadXxh3();
   try {
+    if ('kill' in question)
+      return question.choice
+        ? (await simulateKill(host, question, question.choice)).recording
+        : await answerKills(host, question, onProgress);
     const base = await correct(host, question);
     return await (question.changes ? compare(host, base, question.changes) : repeat(host, base));
   } catch (error) {
@@ -72,8 +92,10 @@ async function compare(host: SimulationHost, base: Replayed, changes: ChangeList
   const script = { ...base, experiment: changeExperiment(experiment, toChanges(changes)) };
   const control = await playControl(host, base, {});
   const { durationsMs } = control;
+  const omitted = changes.omitted && findStep(experiment.steps, changes.omitted.ref);
+  const omittedIndex = omitted && experiment.steps.indexOf(omitted);
   const playChanged = async (unchanged: SimulatedResult, seed: number) => {
-    const changed = await simulateRun(host, script, { base: experiment, durationsMs, seed });
+    const changed = await simulateRun(host, script, { base: experiment, durationsMs, omittedIndex, seed });
     const looseTopics = listUnequalAutoSends(unchanged.result, changed.result);
     return {
       changed,
@@ -99,8 +121,11 @@ async function compare(host: SimulationHost, base: Replayed, changes: ChangeList
   const slide = createSlide(changed, { changes, omissions, remarks }, { control, differences, skipped });
   // A setting's value can name a topic's client.
   const changedTopics = experiment.steps
-    .filter(({ started }) => changes.settings.some(({ process }) => started.includes(process)))
-    .flatMap(({ topics }) => topics.map(({ name }) => name));
+    .filter(
+      (step) => step === omitted || changes.settings.some(({ process }) => step.started.includes(process)),
+    )
+    .flatMap(({ topics }) => topics.map(({ name }) => name))
+    .concat(changes.partitions?.topic ?? []);
   return {
     verdict: !isStable || !control.isRepeated ? 'timing' : first ? 'differs' : 'same',
     slide: { ...slide, quotedTopics: [...slide.quotedTopics, ...changedTopics] },

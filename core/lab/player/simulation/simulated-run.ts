@@ -6,13 +6,14 @@ import { Task } from '#core/base/task.ts';
 import { threadPool } from '#core/base/thread-pool.ts';
 import type { Experiment, ExperimentStep, Outcome } from '#core/lab-api/experiment/experiment.ts';
 import { addOutcomes, isSameOutcome, NO_OUTCOME, toRecorded } from '#core/lab-api/experiment/outcome.ts';
+import type { StepAction } from '#core/lab-api/experiment/step-inputs.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import { drainMicrotasks, SimClock } from '#core/sim/sim-clock.ts';
 import { SimDisk } from '#core/sim/sim-disk.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';
 import { createLabHandlers } from '../../calls/handlers.ts';
 import { Lab, type LabOptions } from '../../lab.ts';
-import { isIdle, isOn, isOverfull } from '../../recorder/lab-condition.ts';
+import { hasIsrsOf, isIdle, isOn, isOverfull, listWaiting } from '../../recorder/lab-condition.ts';
 import { listFindings } from '../../result/findings.ts';
 import { Ledger } from '../../result/ledger.ts';
 import { readResult } from '../../result/read-result.ts';
@@ -34,6 +35,8 @@ const LIMITS_MS = {
   /** The wait for an idle lab after the last step, which exceeds `delivery.timeout.ms`, and how long the lab must stay idle. */
   end: 150_000,
   idle: 1_000,
+  /** How long the lab must stay settled after an added step. It covers a client's retry backoff. */
+  settled: 150,
 };
 const CPU_SECONDS_MAX = 30;
 const TIMERS_PER_CHECK = 100;
@@ -61,6 +64,22 @@ export interface RunOptions {
   readonly awaitsOutcomes?: boolean;
   /** Ends the run as soon as it has the recorded outcome, if the recording ended while a client was at work. */
   readonly endsAsRecorded?: boolean;
+  /** Ends each step as soon as the lab has settled with its recorded outcome. */
+  readonly skipsIdleTime?: boolean;
+  /** The index of a step that is not performed. */
+  readonly omittedIndex?: number | undefined;
+  /** Adds steps that depend on the state of the lab. They are in the recording, but `isRepeated` is only about the script's own. */
+  extend?(stage: Stage): Promise<void>;
+}
+
+/** The lab of a simulated run whose script has ended. */
+export interface Stage {
+  readonly performer: Performer;
+  readonly ledger: Ledger;
+  /** Performs an action, and then settles. */
+  act(action: StepAction): Promise<void>;
+  /** Lets time pass until nothing more happens without a delivery. */
+  settle(): Promise<void>;
 }
 
 /** A simulated run that has ended. */
@@ -86,6 +105,12 @@ export function simulateRun(
   return threadPool.simulate(() => new SimulatedRun(host, script, options).play());
 }
 
+/** Returns the CPU time that the host has used. */
+export function readCpuMs({ cpu }: SimulationHost): number {
+  const { userMs, systemMs } = cpu.usage();
+  return userMs + systemMs;
+}
+
 class SimulatedRun {
   readonly #host: SimulationHost;
   readonly #script: Script;
@@ -102,13 +127,14 @@ class SimulatedRun {
   #timerCount = 0;
   /** True if a message may be waiting that `deliverUnnamed` has not seen. */
   #mayHaveUnnamed = false;
+  #isExtending = false;
 
   constructor(host: SimulationHost, script: Script, options: RunOptions) {
     this.#host = host;
     this.#script = script;
     this.#options = options;
     this.#played = script.experiment.steps.map(() => ({ outcome: NO_OUTCOME }));
-    this.#cpuLimitMs = this.#cpuMs + CPU_SECONDS_MAX * 1000;
+    this.#cpuLimitMs = readCpuMs(host) + CPU_SECONDS_MAX * 1000;
   }
 
   async play(): Promise<SimulatedResult> {
@@ -129,7 +155,7 @@ class SimulatedRun {
     });
     this.#performer = performer;
     lab.bus.subscribe(({ type }) => {
-      this.#mayHaveUnnamed ||= type === 'fault.applied';
+      this.#mayHaveUnnamed ||= type === 'fault.applied' && !this.#isExtending;
     });
     const durationsMs: number[] = [];
     const seqs: number[] = [];
@@ -139,7 +165,7 @@ class SimulatedRun {
       this.#begin(performer, step, index);
       durationsMs.push(await this.#letStepLast(performer, index));
     }
-    const isRepeated = await this.#finish(lab);
+    const isRepeated = await (this.#options.extend ? this.#extend(performer, ledger) : this.#finish(lab));
     const { base = experiment } = this.#options;
     const result = await readResult(lab, ledger, performer.toLetter, base, new Task({ clock: this.#clock }));
     const recorded = { ...lab.recorder.read(), omissions: experiment.omissions };
@@ -155,11 +181,6 @@ class SimulatedRun {
       isRepeated,
       recording,
     };
-  }
-
-  get #cpuMs(): number {
-    const { userMs, systemMs } = this.#host.cpu.usage();
-    return userMs + systemMs;
   }
 
   get #hasRecordedOutcome(): boolean {
@@ -207,7 +228,7 @@ class SimulatedRun {
     this.#current = Math.max(this.#current, index);
     this.#expected = addOutcomes(this.#expected, step.outcome);
     this.#mayHaveUnnamed = true;
-    if (step.origin === 'timer') return;
+    if (step.origin === 'timer' || index === this.#options.omittedIndex) return;
     void performer.perform(step).then((reason) => {
       if (reason) Object.assign(played, { reason, isOptional: performer.isOptional(step) });
     });
@@ -215,13 +236,25 @@ class SimulatedRun {
 
   /** Lets the time of a step pass, and returns how long that was. */
   async #letStepLast(performer: Performer, index: number): Promise<number> {
-    const { durationsMs, awaitsOutcomes } = this.#options;
+    const { durationsMs, awaitsOutcomes, skipsIdleTime } = this.#options;
     const { steps } = this.#script.experiment;
     const [step, next] = [requireNonNull(steps[index], 'a step'), steps[index + 1]];
     const beganAtMs = this.#clock.monotonicMs();
     // The steps that create what the lab already had are recorded when that is first used.
     const recordedMs = next && step.origin !== 'earlier' ? Math.max(0, next.atMs - step.atMs) : 0;
-    await this.#advance(durationsMs?.[index] ?? Math.min(recordedMs, LIMITS_MS.gap));
+    const durationMs = durationsMs?.[index] ?? Math.min(recordedMs, LIMITS_MS.gap);
+    if (skipsIdleTime && next?.origin !== 'timer') {
+      const { lab } = performer;
+      await this.#advance(POLL_MS);
+      await this.#waitUntil(
+        next ? Math.max(durationMs, LIMITS_MS.busyClient) : LIMITS_MS.condition,
+        () =>
+          (step.busy !== undefined || lab.recorder.findBusy() === undefined) &&
+          this.#hasRecordedOutcome &&
+          hasIsrsOf(lab, step.outOfSync) &&
+          listWaiting(lab, lab.recorder.tracker).length >= step.waiting.length,
+      );
+    } else await this.#advance(durationMs);
     if (durationsMs === undefined) {
       // The recording has no time for its end, and a run that was played live has left out the idle time of its auto-sends.
       const lacksAutoSends = () =>
@@ -254,6 +287,27 @@ class SimulatedRun {
     return hadOutcome || this.#hasRecordedOutcome;
   }
 
+  /** Runs the option `extend`. Returns true if the script had its recorded outcome before that. */
+  async #extend(performer: Performer, ledger: Ledger): Promise<boolean> {
+    const isRepeated = this.#hasRecordedOutcome;
+    this.#isExtending = true;
+    const settle = async () => {
+      let settledMs = 0;
+      await this.#waitUntil(LIMITS_MS.end, () => {
+        settledMs = performer.lab.recorder.findBusy() === undefined ? settledMs + POLL_MS : 0;
+        return settledMs > LIMITS_MS.settled;
+      });
+    };
+    const act = (action: StepAction) => {
+      const step = { started: [], topics: [], seq: 0, atMs: 0, outcome: NO_OUTCOME, waiting: [], ...action };
+      if (performer.lacksRecords(step)) throw new IncompleteRunError(labMessage('lab.rerun.cutList'));
+      void performer.perform(step);
+      return settle();
+    };
+    await this.#options.extend?.({ performer, ledger, act, settle });
+    return isRepeated;
+  }
+
   async #waitUntil(limitMs: number, isMet: () => boolean): Promise<void> {
     for (let waitedMs = 0; waitedMs < limitMs && !isMet(); waitedMs += POLL_MS) await this.#advance(POLL_MS);
   }
@@ -272,7 +326,7 @@ class SimulatedRun {
   }
 
   #checkLimits(): void {
-    if (this.#cpuMs > this.#cpuLimitMs)
+    if (readCpuMs(this.#host) > this.#cpuLimitMs)
       throw new IncompleteRunError(labMessage('lab.rerun.tooLong', { seconds: CPU_SECONDS_MAX }));
     if (this.#performer && isOverfull(this.#performer.lab))
       throw new IncompleteRunError(labMessage('lab.rerun.overfull'));

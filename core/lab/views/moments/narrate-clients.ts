@@ -15,6 +15,7 @@ import {
   type Position,
   type Weight,
 } from './change.ts';
+import { describeUnacknowledged, describeUnconfirmedCommit } from './describe-restart.ts';
 import { isFailure } from './narrate-responses.ts';
 import { narrateOutlived } from './narrate-steps.ts';
 
@@ -27,7 +28,11 @@ export function narrateProcess(entry: Entry<'processChanged'>, context: Context)
   switch (change) {
     case 'starting':
     case 'restarted':
-      return { ...start, name: 'process', values: { change, isOpen: 'false' } };
+      return {
+        ...start,
+        name: 'process',
+        values: { change, isOpen: 'false', ...describeUnacknowledged(context, processId) },
+      };
     case 'running': {
       // A transactional producer is ready with its epoch, and a consumer with its assignment.
       const isReady = settings?.transactionalId === null && settings.consumer === undefined;
@@ -126,6 +131,7 @@ export function narrateInitialization(entry: Entry<'epochAssigned'>, context: Co
   }
   if (!isNewInstance) return { name: 'renewed', processId, values, weight: 'background' };
   const usual: Weight = isExternalProcess(processId) ? 'progress' : 'action';
+  Object.assign(values, describeUnconfirmedCommit(context, processId));
   const base = {
     processId,
     values,

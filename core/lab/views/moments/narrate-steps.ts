@@ -11,6 +11,7 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { type Change, type Context, findPreparedEnd, isAlive, isPaused, type Position } from './change.ts';
+import { describeUnconfirmedCommit } from './describe-restart.ts';
 
 /** A request that follows a fault within this time is not the user's, and leaves the fault in the headline. */
 const REACTION_MS = 250;
@@ -90,7 +91,8 @@ export function narrateRelease(
   const survived = givesEpoch && narrateSurvivedCommit(request, context);
   if (survived) return survived;
   const key = history.faults.markerTransactions.get(request) ?? request;
-  return { ...base, name: 'responded', key, values: { ...base.values, receiver } };
+  const restart = givesEpoch && describeUnconfirmedCommit(context, request.processId);
+  return { ...base, name: 'responded', key, values: { ...base.values, receiver, ...restart } };
 }
 
 function narrateSurvivedCommit(
@@ -108,7 +110,11 @@ function narrateSurvivedCommit(
   const isFirstSuccessor =
     history.epochs.list(transactionalId, at).filter(({ seq }) => seq > completed.seq).length === 1;
   if (!isFirstSuccessor || isAlive({ history, at: completed.seq }, processId, epochSeq)) return undefined;
-  const values = { transactionalId, by: toProcessLabel(by) ?? '?' };
+  const values = {
+    transactionalId,
+    by: toProcessLabel(by) ?? '?',
+    ...describeUnconfirmedCommit({ history, at }, by),
+  };
   return { name: 'commitSurvived', processId, actedSeq: epochSeq, weight: 'action', values };
 }
 

@@ -6,10 +6,12 @@
   import Button from '../../../ui/controls/Button.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
   import DiscardedEdit from '../records/DiscardedEdit.svelte';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
 
   const { copy }: { readonly copy: SnapshotCopyView } = $props();
   const labWindow = useLabWindow();
   const { session, snapshots } = labWindow;
+  const sandbox = useSandbox();
   const { t } = useText();
   const name = $derived(copy.title || copy.name);
   const heading = $derived(
@@ -20,6 +22,13 @@
   let isDescribing = $state(false);
   let isConfirming = $state(false);
   let isLeaving = $state(false);
+
+  /** The run is saved, so only a lab without a data folder, or an edit that it has rejected, loses anything. */
+  async function begin(): Promise<void> {
+    await sandbox.recordsEditor?.commit();
+    isConfirming = !session.lab?.savesRuns || sandbox.hasRejectedEdit('lab');
+    if (!isConfirming) await leave();
+  }
 
   async function leave(): Promise<void> {
     isLeaving = true;
@@ -36,7 +45,9 @@
   {#if copy.description}
     <Button size="small" onclick={() => (isDescribing = true)}>{t('copy.showDescription')}</Button>
   {/if}
-  <Button size="small" onclick={() => (isConfirming = true)}>{t('copy.leave')}</Button>
+  <Button size="small" isBusy={isLeaving && !isConfirming} onclick={() => void begin()}
+    >{t('copy.leave')}</Button
+  >
 </section>
 <Dialog bind:isOpen={isDescribing} title={name || heading}>
   <p class="prose">{copy.description}</p>

@@ -14,7 +14,7 @@ export const diagramsKo: Record<keyof typeof diagramsEn, string> = {
   'figure.delivery.fenced': '펜싱됨: 커밋 불가',
   'figure.delivery.killed': '강제 종료, {outcome}',
   'figure.delivery.repeat': '중복',
-  'figure.delivery.nothing': '받은 레코드 없음',
+  'figure.delivery.nothing': '레코드 없음',
   'figure.delivery.idempotent': '멱등성 켜짐',
   'figure.delivery.notIdempotent': '멱등성 꺼짐',
   'figure.delivery.repeated': '{count, plural, =0 {중복 전달 없음} other {{keys} 중복 전달}}',

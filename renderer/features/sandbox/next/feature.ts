@@ -5,6 +5,7 @@ import { setHighlight } from '../../../ui/controls/highlight.ts';
 import { useRecipes } from '../recipes/recipe-store.svelte.ts';
 import { useRerun } from '../rerun/bar/rerun-store.svelte.ts';
 import { useSandbox } from '../sandbox-store.svelte.ts';
+import { useWhatIf } from '../what-if/what-if-store.svelte.ts';
 import { NextStore, setNext } from './next-store.svelte.ts';
 
 /** Registers the sandbox's next action, and the commands and keys that step through the sandbox. */
@@ -15,7 +16,12 @@ export const createNextActionFeature: FeatureFactory = (labWindow, { t }) => {
   const rerun = useRerun();
   const next = setNext(new NextStore(labWindow));
   const press = () => next.press();
-  const isGuided = () => labWindow.workspace === 'sandbox' && (stepping.isActive || next.hasBar);
+  const whatIf = useWhatIf();
+  const isGuided = () =>
+    labWindow.workspace === 'sandbox' &&
+    !whatIf.isShown &&
+    whatIf.slideIndex === null &&
+    (stepping.isActive || next.hasBar);
   setHighlight(() => next.choice);
 
   return {
@@ -34,9 +40,9 @@ export const createNextActionFeature: FeatureFactory = (labWindow, { t }) => {
       {
         ...createStepKeys({
           description: 'keys.nextAction',
-          isActive: () => labWindow.isPresenting && rerun.isResultShown,
+          isActive: () => labWindow.isPresenting && rerun.isResultShown && whatIf.slideIndex === null,
           isPresenting: () => true,
-          next: () => undefined,
+          next: () => whatIf.showSlides(),
           back: () => (rerun.isResultShown = false),
         }),
         labels: [],
@@ -45,7 +51,7 @@ export const createNextActionFeature: FeatureFactory = (labWindow, { t }) => {
         description: 'keys.nextAction',
         isActive: () => isGuided() && !cursor.isPast,
         isPresenting: () => labWindow.isPresenting,
-        next: press,
+        next: () => (labWindow.isPresenting && next.hasEnded ? whatIf.showSlides() : press()),
       }),
       // The presenter view moves by slides instead, with the replay's keys.
       {

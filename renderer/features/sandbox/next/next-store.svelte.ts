@@ -4,6 +4,7 @@ import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { useRecipes } from '../recipes/recipe-store.svelte.ts';
 import { useRerun } from '../rerun/bar/rerun-store.svelte.ts';
 import { useSandbox } from '../sandbox-store.svelte.ts';
+import { PLAYED_KEY, useWhatIf } from '../what-if/what-if-store.svelte.ts';
 import { chooseNextAction, highlight, type NextAction } from './next-action.ts';
 import { performAction, type SandboxAction } from './sandbox-action.ts';
 
@@ -15,6 +16,7 @@ export class NextStore {
   readonly #sandbox = useSandbox();
   readonly #recipes = useRecipes();
   readonly #rerun = useRerun();
+  readonly #whatIf = useWhatIf();
   readonly #labWindow: LabWindow;
   /** The actions whose calls have not returned, by control. A stepped commit stays here while its messages are delivered. */
   readonly #running = new SvelteMap<string | undefined, SandboxAction>();
@@ -24,10 +26,10 @@ export class NextStore {
     this.#labWindow = labWindow;
   }
 
-  /** Empty in other areas and in the past. */
+  /** Empty in other areas, in What if and in the past. */
   readonly choice: NextAction = $derived.by(() => {
     const { workspace, cursor, session } = this.#labWindow;
-    if (workspace !== 'sandbox' || cursor.isPast || this.#recipes.starting) return {};
+    if (workspace !== 'sandbox' || cursor.isPast || this.#recipes.starting || this.#whatIf.isShown) return {};
     if (this.#sandbox.known === null || (this.#recipes.run && this.#recipes.progress.known === null))
       return {};
     if (this.#rerun.view) return highlight('recipeStep', this.#rerun.action);
@@ -52,6 +54,16 @@ export class NextStore {
     return action !== undefined || (primary !== undefined && this.#rerun.view !== null);
   }
 
+  /** Whether the Next key has nothing more to do, and so leads to the slides of What if. */
+  get hasEnded(): boolean {
+    return (
+      !this.hasAction &&
+      !this.#recipes.isRunning &&
+      !this.#recipes.starting &&
+      !this.#sandbox.stepping.isActive
+    );
+  }
+
   /** Whether the previous press is still taking effect. Only an experiment keeps another press for later. */
   get isBusy(): boolean {
     // Between an action's two calls, the ring is already on the second control.
@@ -65,7 +77,10 @@ export class NextStore {
     if (!this.hasAction || (action ? this.isBusy : this.#wasJustPressed)) return;
     this.#wasJustPressed = true;
     setTimeout(() => (this.#wasJustPressed = false), DOUBLE_PRESS_MS);
-    if (action === undefined) return this.#rerun.play();
+    if (action === undefined)
+      return this.#rerun.view?.end && !this.#labWindow.isPresenting
+        ? this.#whatIf.open(PLAYED_KEY)
+        : this.#rerun.play();
     this.#running.set(ring, action);
     // The user may just have done the same with the ringed control.
     await this.#recipes.progress.reload();

@@ -2,12 +2,12 @@
   /** The dialog that adds or reconfigures a producer, validated on every change. */
   import Play from '@lucide/svelte/icons/play';
   import { untrack } from 'svelte';
+  import { classifyGuarantee, type Guarantee, qualifyGuarantee } from '#core/lab-api/guarantee.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
-  import { classifyGuarantee, type Guarantee, qualifyGuarantee } from '../../../drawings/system/guarantee.ts';
   import { formatFailureLine } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
@@ -163,12 +163,24 @@
         {text.t('producer.more')}
         <textarea
           class="mono"
-          rows="5"
+          rows="3"
           placeholder="retries=0"
           spellcheck="false"
           bind:value={form.extraProperties}
         ></textarea>
       </label>
+      <Select
+        label={text.t('producer.restart')}
+        options={[
+          {
+            value: 'false',
+            label: text.t(form.isTransactional ? 'producer.restart.checks' : 'producer.restart.goesOn'),
+          },
+          { value: 'true', label: text.t('producer.restart.resends') },
+        ]}
+        value={String(form.resendsUnconfirmed)}
+        onChange={(value) => (form.resendsUnconfirmed = value === 'true')}
+      />
     </div>
     <div class="column">
       <div class="pair">
@@ -246,7 +258,7 @@
       type="submit"
       form={formId}
     >
-      {text.t(onApply ? 'rerunDialog.apply' : processId === undefined ? 'producer.start' : 'producer.apply')}
+      {text.t(onApply ? 'whatIf.apply' : processId === undefined ? 'producer.start' : 'producer.apply')}
     </Button>
   {/snippet}
 </Dialog>

@@ -1,7 +1,7 @@
 import { TOPIC_NAME } from '#core/base/topic-partition.ts';
+import { type Guarantee, getAcks } from '#core/lab-api/guarantee.ts';
 import { RESERVED_KEYS } from '#core/lab-api/reserved-keys.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import { type Guarantee, getAcks } from '../../../drawings/system/guarantee.ts';
 import type { MessageKey } from '../../../i18n/en.ts';
 import { parseInteger, parsePairs } from '../parse-fields.ts';
 
@@ -34,6 +34,7 @@ export interface ProducerForm {
   isTransactional: boolean;
   transactionalId: string;
   transactionTimeout: string;
+  resendsUnconfirmed: boolean;
   /** An empty value leaves the property unset. */
   config: Record<(typeof CONTROLLED_KEYS)[number], string>;
   /** Further properties, one per line. A line overrides the control of its property. */
@@ -52,6 +53,7 @@ export function toForm(settings: ProducerSettings, unusedTransactionalId: string
     isTransactional: settings.transactionalId !== null,
     transactionalId: settings.transactionalId ?? unusedTransactionalId,
     transactionTimeout: String(settings.transactionTimeoutMs),
+    resendsUnconfirmed: settings.resendsUnconfirmed === true,
     config: { ...(controlled as ProducerForm['config']), acks: getAcks(settings) },
     extraProperties: Object.entries(config)
       .filter(([key]) => !Object.hasOwn(controlled, key) && !RESERVED_KEYS.includes(key))
@@ -91,6 +93,7 @@ export function toSettings(form: ProducerForm, base: ProducerSettings): Producer
     topic: form.topic,
     transactionalId: form.isTransactional ? form.transactionalId.trim() : null,
     transactionTimeoutMs: form.isTransactional ? Number(form.transactionTimeout) : base.transactionTimeoutMs,
+    resendsUnconfirmed: form.resendsUnconfirmed || undefined,
     config: Object.fromEntries(pairs),
   };
 }

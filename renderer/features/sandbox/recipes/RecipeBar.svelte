@@ -5,6 +5,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import GuideBar from '../next/GuideBar.svelte';
   import NextButton from '../next/NextButton.svelte';
+  import { useWhatIf } from '../what-if/what-if-store.svelte.ts';
   import { formatAction, formatProgress } from './format-progress.ts';
   import { useRecipes } from './recipe-store.svelte.ts';
 
@@ -12,6 +13,7 @@
   const labWindow = useLabWindow();
   const { cursor, session, selection } = labWindow;
   const recipes = useRecipes();
+  const whatIf = useWhatIf();
   const { t } = useText();
   const { run, starting } = $derived(recipes);
   const recipe = $derived(starting ?? run?.recipe);
@@ -47,6 +49,9 @@
             <Button onclick={() => selection.selectBatch(marker, marker.offset)}
               >{t('recipe.showMarker')}</Button
             >
+          {/if}
+          {#if !isOnSlide && !session.isRemote}
+            <Button onclick={() => whatIf.open()}>{t('whatIf.open')}</Button>
           {/if}
           <Button onclick={() => labWindow.openExport({ run: run.recorded, result })}
             >{t('recipe.export')}</Button

@@ -42,7 +42,7 @@ export const recipesKo: Record<keyof typeof recipesEn, string> = {
   'recipe.rewound': '지난 시점을 보고 있습니다. 현재로 돌아가면 실습이 이어집니다.',
   'recipe.showMarker': '마커 보기',
   'recipe.export': '이 실행 내보내기',
-  'recipe.again': '처음부터 다시 하기',
+  'recipe.again': '한 번 더 해 보기',
   'recipe.reached': '완료',
   'recipe.missed': '목표와 다른 결과:',
 

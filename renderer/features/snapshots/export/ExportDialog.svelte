@@ -36,6 +36,7 @@
     'partitionsOmitted',
     'foldersOmitted',
     'notesOmitted',
+    'questionsOmitted',
     'timelineForgotten',
     'deletedRecordsOmitted',
     'deletedRequestsOmitted',
@@ -168,6 +169,11 @@
           {t('export.experiment', {
             state: isIncluded && snapshots.isRedacted ? 'redacted' : plan.experiment,
           })}
+        </p>
+      {/if}
+      {#if plan?.questionCount && !exportedFile}
+        <p class="description">
+          {t('export.questions', { count: plan.questionCount, isRedacted: String(snapshots.isRedacted) })}
         </p>
       {/if}
       {#if cursor.isPast}

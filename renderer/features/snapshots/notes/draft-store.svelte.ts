@@ -119,7 +119,8 @@ export class DraftStore {
   /** The text of the selected source. A note that is being edited can be blank. */
   get text(): StoryText {
     const { title, description } = this.#read(this.#titleKey);
-    return { title, description, notes: this.#noteKeys.flatMap((key) => this.#read(key).notes) };
+    const { questions } = this.#read(this.#sourceKey);
+    return { title, description, notes: this.#noteKeys.flatMap((key) => this.#read(key).notes), questions };
   }
 
   /** The drafts that make up `text`. */
@@ -193,8 +194,12 @@ export class DraftStore {
   /** Does nothing unless `isLoaded`. */
   #update(changes: Partial<StoryText>, key: string): void {
     if (!this.isLoaded) return;
-    const { title, description, notes } = { ...this.#read(key), ...changes };
-    this.#store({ key, title, description, notes, editedAtMs: Date.now(), isExported: false });
+    const { title, description, notes, questions } = { ...this.#read(key), ...changes };
+    this.#store({ key, title, description, notes, questions, editedAtMs: Date.now(), isExported: false });
+  }
+
+  setQuestions(questions: StoryText['questions']): void {
+    this.#update({ questions }, this.#sourceKey);
   }
 
   setNote(pin: NotePin, text: string): void {

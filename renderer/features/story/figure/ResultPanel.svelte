@@ -3,13 +3,13 @@
   import type { ResultPanel } from '#core/lab-api/experiment/result-figure.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
   import { PRODUCERS_MAX } from '#core/lab-api/views/delivery-views.ts';
-  import Glyph from '../../../drawings/glyphs/Glyph.svelte';
-  import { GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
   import Label from '../../../drawings/labels/Label.svelte';
   import { type FitLabel, fitName, fitPartition } from '../../../drawings/labels/labels.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Omitted from '../../../ui/Omitted.svelte';
   import ProducerCards from './ProducerCards.svelte';
+  import ResultCells from './ResultCells.svelte';
+  import Verdict from './Verdict.svelte';
 
   interface Props {
     readonly panel: ResultPanel;
@@ -27,15 +27,7 @@
   <p class="heading">
     <b>{title[text.language]}</b>
     {#if verdict}
-      <b
-        class="verdict"
-        style:color={verdict.tone === 'plain' ? undefined : `var(--${GLYPH_COLOURS[verdict.tone]})`}
-      >
-        {#if verdict.tone !== 'plain'}
-          <Glyph name={verdict.tone} />
-        {/if}
-        {verdict.text[text.language]}
-      </b>
+      <b><Verdict {verdict} /></b>
     {/if}
   </p>
   <ProducerCards
@@ -59,32 +51,7 @@
             <span class="isolation truncate">{isolation}</span>
           {/if}
         </p>
-        <div class="cells">
-          <Omitted count={earlierCount} side="earlier" />
-          <ol aria-label={shownName}>
-            {#each cells as { label, status, mark }}
-              <li
-                class={[status, mark && (mark === 'waiting' || mark === 'notReceived' ? 'waiting' : 'fault')]}
-              >
-                {#if status === 'marker-commit' || status === 'marker-abort'}
-                  {status === 'marker-commit' ? 'COMMIT' : 'ABORT'}
-                {:else}
-                  {#if status === 'aborted' || status === 'open'}
-                    <Glyph name={status} size={10} />
-                  {/if}
-                  <span class="label"><Label text={label} shorten={fitLabel} /></span>
-                {/if}
-                {#if mark}
-                  <span class="mark">{t(`figure.result.${mark}`)}</span>
-                {/if}
-              </li>
-            {/each}
-          </ol>
-          {#if cells.length + earlierCount + laterCount === 0}
-            {t('figure.delivery.nothing')}
-          {/if}
-          <Omitted count={laterCount} side="later" />
-        </div>
+        <ResultCells name={shownName} {cells} {earlierCount} {laterCount} {fitLabel} />
       </div>
     {:else}
       <p>{t('figure.result.noRecords')}</p>
@@ -117,11 +84,7 @@
     border-color: var(--result-fails);
   }
   .heading,
-  .verdict,
-  .cells,
-  .omitted,
-  ol,
-  li {
+  .omitted {
     display: flex;
     align-items: center;
     gap: 3px 4px;
@@ -168,72 +131,14 @@
     font-family: var(--font-mono);
     font-weight: normal;
   }
-  .cells,
-  .omitted {
-    white-space: nowrap;
-  }
   .omitted {
     padding-left: 5px;
-  }
-  ol {
-    min-width: 0;
-  }
-  li {
-    min-width: 0;
-    padding: 2px 5px;
-    border: 1px solid var(--status-committed);
-    border-radius: var(--r-1);
-    background: var(--status-committed-tint);
-    font-weight: var(--fw-strong);
-  }
-  .label {
-    display: grid;
-    grid-template-columns: minmax(0, auto);
-    max-width: 22ch;
-    font-family: var(--font-mono);
-  }
-  li.plain {
-    border-color: var(--status-plain);
-    background: var(--status-plain-tint);
-  }
-  li.open,
-  li.waiting {
-    border-color: var(--status-open);
-    background: var(--status-open-tint);
-  }
-  li.aborted,
-  li.fault {
-    border-color: var(--result-fails);
-    background: var(--status-aborted-tint);
-  }
-  li.absent {
-    border-style: dashed;
-  }
-  .mark {
-    color: var(--result-fails);
-  }
-  .waiting .mark {
-    color: var(--status-open);
-  }
-  .marker-commit:not(.fault),
-  .marker-abort:not(.fault) {
-    flex: none;
-    padding: 0 3px;
-    border: 0;
-    background: var(--status-committed);
-    color: var(--bg-2);
-  }
-  .marker-abort:not(.fault) {
-    background: var(--status-aborted);
+    white-space: nowrap;
   }
   @container (max-width: 640px) {
     section,
     .row {
       grid-template-columns: minmax(0, 1fr);
-    }
-    .cells,
-    ol {
-      flex-wrap: wrap;
     }
   }
 </style>

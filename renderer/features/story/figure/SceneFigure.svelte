@@ -30,6 +30,7 @@
     measurePanels,
     measureScene,
   } from './figure-size.ts';
+  import KillTable from './KillTable.svelte';
   import PanelDiagram from './PanelDiagram.svelte';
   import ResultPanel from './ResultPanel.svelte';
 
@@ -63,6 +64,7 @@
     disk: 'disk.name',
     delivery: 'figure.delivery',
     results: 'figure.delivery',
+    kills: 'figure.delivery',
   } as const;
 
   const {
@@ -171,6 +173,8 @@
       {#if scene.footnote}
         <p class="footnote">{scene.footnote[text.language]}</p>
       {/if}
+    {:else if scene.diagram === 'kills'}
+      <KillTable table={scene.table} footnote={scene.footnote} />
     {:else if scene.diagram === 'fencing'}
       <FencingFigure {scene} {isStage} wraps={!isStage && width < NARROW_WIDTH_PX} {isSelected} {onSelect} />
     {:else}

@@ -29,6 +29,8 @@ const LONG_DELIVERY = { row: 146, widthMax: 880 };
 const WIDE_CELLS_MIN = 11;
 /** The parts of a result. `margin` is the width beside a row's cells, and `column` that of a monospace character. */
 const RESULT = { margin: 400, column: 6.3, heading: 40, row: 24, groupRow: 31, producer: 54, line: 15 };
+/** `margin` is the height of a kill table's header and footnote. */
+const KILLS = { width: 800, margin: 100, row: 56 };
 const EPOCHS_HEIGHT = 132;
 const TITLE_HEIGHT = 18;
 const TABLES_HEIGHT = 130;
@@ -67,6 +69,8 @@ export function measureScene(
     };
   }
   if (scene.diagram === 'results') return measureResults(scene);
+  if (scene.diagram === 'kills')
+    return { width: KILLS.width, height: KILLS.margin + scene.table.rows.length * KILLS.row };
   if (scene.diagram === 'disk')
     return { width: DISK_WIDTH, height: isCompared ? SEGMENT_MAP_HEIGHT : DISK_HEIGHT };
   if (scene.diagram === 'system') {

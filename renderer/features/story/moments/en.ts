@@ -177,6 +177,10 @@ export const momentsEn = {
     'The EndTxn request {isEarlier, select, true {belongs to an earlier transaction and } other {}}returned {error}. No marker was written for it.',
   'moment.topicCount':
     'The transaction spans {topicCount, plural, =2 {the topics} other {# topics, including}} {firstTopic} and {secondTopic}.',
+  'moment.unacknowledged':
+    '{unacknowledged, plural, one {# record} other {# records}} had no ACK. {resends, select, true {It sends again from there, which duplicates any that were stored.} other {It continues after them, so any that were not stored stay missing.}}',
+  'moment.unconfirmedCommit':
+    'The last commit got no response. {unconfirmedCommit, select, resends {The new instance sends those records again, which duplicates them.} other {The new instance finds it in the log and continues after it, which a real program has to do itself.}}',
   'moment.newEpoch':
     '{cause, select, commit {Under TV2, the commit} abort {Under TV2, the abort} other {The decision}} raised the epoch to {newEpoch}.',
   'moment.indexFile':

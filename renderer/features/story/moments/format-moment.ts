@@ -28,6 +28,8 @@ const ADDITIONS = [
   'noClientId',
   'reordered',
   'firstSequence',
+  'unacknowledged',
+  'unconfirmedCommit',
 ] as const;
 const COMPACTION_LIMITS = [
   ...['logEnd', 'activeSegment', 'openTransaction', 'highWatermark'],

@@ -169,6 +169,10 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{isEarlier, select, true {이전 트랜잭션의 요청이므로 } other {}}{error} 오류를 반환했습니다. 이 요청으로는 마커를 쓰지 않았습니다.',
   'moment.topicCount':
     '이 트랜잭션은 {firstTopic}, {secondTopic} {topicCount, plural, =2 {두 토픽} other {등 토픽 #개}}에 걸쳐 있습니다.',
+  'moment.unacknowledged':
+    '레코드 {unacknowledged, number}개는 ACK를 받지 못했습니다. {resends, select, true {그 레코드부터 다시 보내므로 이미 저장된 레코드는 중복됩니다.} other {그다음부터 이어서 보내므로 저장되지 않은 레코드는 빠진 채로 남습니다.}}',
+  'moment.unconfirmedCommit':
+    '마지막 커밋은 응답을 받지 못했습니다. {unconfirmedCommit, select, resends {새 인스턴스는 그 레코드를 다시 보내므로 중복이 생깁니다.} other {새 인스턴스는 로그에서 커밋을 확인하고 그다음부터 보냅니다. 실제 프로그램은 이 확인을 직접 해야 합니다.}}',
   'moment.newEpoch':
     '{cause, select, commit {TV2이므로 커밋하면서} abort {TV2이므로 중단하면서} other {이때}} 에포크가 {newEpoch:으로/로} 올랐습니다.',
   'moment.indexFile':

@@ -15,6 +15,7 @@
   import { useRerun } from '../../sandbox/rerun/bar/rerun-store.svelte.ts';
   import { useSandbox } from '../../sandbox/sandbox-store.svelte.ts';
   import SteppingControls from '../../sandbox/stepping/SteppingControls.svelte';
+  import { useWhatIf } from '../../sandbox/what-if/what-if-store.svelte.ts';
   import { formatCaption } from '../format-caption.ts';
   import { useReplay } from '../replay/replay-store.svelte.ts';
   import StepNotes from '../replay/StepNotes.svelte';
@@ -29,6 +30,7 @@
   const recipes = useRecipes();
   const rerun = useRerun();
   const next = useNext();
+  const whatIf = useWhatIf();
   const store = useReplay();
   const text = useText();
   const { t } = text;
@@ -36,12 +38,14 @@
   const story = $derived(store.story.value);
   const shown = $derived(store.shown.value);
   const isSandbox = $derived(labWindow.presented === 'sandbox');
-  const isPresent = $derived(isSandbox && !labWindow.cursor.isPast);
-  const hasBar = $derived(isSandbox && next.hasBar);
+  const isPresent = $derived(isSandbox && !labWindow.cursor.isPast && whatIf.slideIndex === null);
+  const hasBar = $derived(isSandbox && next.hasBar && whatIf.slideIndex === null);
   /** The story's last step has both results of an experiment. */
   const isResult = $derived(isPresent && rerun.isResultShown && shown?.step.figure.results !== undefined);
   /** A figure without controls is enlarged further, and a recipe or an experiment needs none. */
-  let showsControls = $derived(!hasBar);
+  let showsControls = $derived(!(isSandbox && next.hasBar));
+  /** Whether Next belongs to the sandbox, and not to the slides. */
+  const isLeading = $derived(isPresent && !isResult && !next.hasEnded);
   const isLive = $derived(isPresent && !isResult && (showsControls || hasBar));
   const { headline, body } = $derived.by(() => {
     // The live picture follows the live headline, which routine traffic does not displace.
@@ -116,15 +120,15 @@
   <Button
     icon={ChevronRight}
     data-primary
-    aria-disabled={isPresent ? isResult || !next.hasAction : index >= steps.length - 1}
-    onclick={() => (isPresent ? next.press() : store.show(index + 1))}
+    aria-disabled={isLeading ? !next.hasAction : index >= steps.length - 1}
+    onclick={() => (isLeading ? next.press() : store.show(index + 1))}
   >
     {t('presenter.next')}
   </Button>
   {#if isResult}
     <Button onclick={() => labWindow.openExport()}>{t('recipe.export')}</Button>
     <Button onclick={() => labWindow.openRerun()}>{t('rerunDialog.action')}</Button>
-  {:else if isSandbox}
+  {:else if isSandbox && whatIf.slideIndex === null}
     <Button kind="quiet" isPressed={showsControls} onclick={() => (showsControls = !showsControls)}
       >{t('presenter.controls')}</Button
     >

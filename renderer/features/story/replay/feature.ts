@@ -5,8 +5,8 @@ import ReplayScreen from './ReplayScreen.svelte';
 import { ReplayStore, setReplay } from './replay-store.svelte.ts';
 
 /** Registers the Replay tab of a log snapshot, and the keys that step through any story. */
-export const createReplayFeature: FeatureFactory = (labWindow) => {
-  const replay = setReplay(new ReplayStore(labWindow));
+export const createReplayFeature: FeatureFactory = (labWindow, text) => {
+  const replay = setReplay(new ReplayStore(labWindow, text));
   const stepKeys = createStepKeys({
     description: 'keys.replay',
     isPresenting: () => labWindow.presented !== null,

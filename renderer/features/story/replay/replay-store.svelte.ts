@@ -1,11 +1,16 @@
 import { createContext, untrack } from 'svelte';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import type { AnswerView } from '#core/lab-api/experiment/what-if.ts';
 import { findStepIndex, type Scene, type Story, type StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Position } from '../../../app/connection/cursor.svelte.ts';
 import { createAdaptiveView, type LiveView, SourceView } from '../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import { useRerun } from '../../sandbox/rerun/bar/rerun-store.svelte.ts';
+import { useWhatIf } from '../../sandbox/what-if/what-if-store.svelte.ts';
 import { listSlides } from '../presenter/slides.ts';
+
+const NO_SCENE: Scene = { diagram: 'results', atMs: 0, panels: [] };
 
 /** A step and its scene, which load together so that the text always describes the figure. */
 interface ShownStep {
@@ -29,10 +34,13 @@ export class ReplayStore {
   #requestedIndex = $state(0);
   readonly #labWindow: LabWindow;
   readonly #rerun = useRerun();
+  readonly #whatIf = useWhatIf();
+  readonly #text: Translator;
 
-  constructor(labWindow: LabWindow) {
+  constructor(labWindow: LabWindow, text: Translator) {
     const { session, source, cursor } = labWindow;
     this.#labWindow = labWindow;
+    this.#text = text;
     this.story = createAdaptiveView(source, async (ref) => {
       const run = labWindow.storyRun;
       // While a recipe is rewound, a busy producer on its topic could add steps faster than Next passes them.
@@ -47,9 +55,13 @@ export class ReplayStore {
       void labWindow.storyRun;
       untrack(() => this.clear());
     });
+    $effect(() => {
+      this.#whatIf.hasSlides = this.isActive;
+      if (!this.isActive || cursor.target !== null) this.#whatIf.slideIndex = null;
+    });
     // The step on screen depends on the steps.
     $effect(() => {
-      if (this.isActive) void this.steps;
+      if (this.isActive) void [this.steps, this.#whatIf.slideIndex];
       untrack(() => (this.isActive ? void this.shown.reload() : this.clear()));
     });
   }
@@ -61,7 +73,14 @@ export class ReplayStore {
     return presented === 'sandbox' || presented === 'replay';
   });
 
-  readonly steps: readonly StoryStep[] = $derived.by(() => {
+  /** The story's own steps, and then the answers to the kept questions, which all have the position of its end. */
+  readonly steps: readonly (StoryStep & { readonly scene?: Scene })[] = $derived.by(() => {
+    const seq = this.#ownSteps.at(-1)?.seq;
+    const kept = seq === undefined ? [] : this.#whatIf.kept;
+    return [...this.#ownSteps, ...kept.map((each) => this.#toSlide(this.#whatIf.findAnswer(each), seq ?? 0))];
+  });
+
+  readonly #ownSteps: readonly StoryStep[] = $derived.by(() => {
     // While an experiment plays, its result is a slide only once Next has reached it.
     const { view, isResultShown } = this.#rerun;
     const hidesResult = this.#labWindow.presented === 'sandbox' && view !== null && !isResultShown;
@@ -84,11 +103,14 @@ export class ReplayStore {
     const { cursor, selection, slider } = this.#labWindow;
     const step = this.steps[index];
     if (step === undefined) return;
+    const slideIndex = index - this.#ownSteps.length;
     this.#requestedIndex = index;
+    this.#whatIf.slideIndex = null;
     slider.pause();
     selection.clear();
     // The last step is the present, where the sandbox accepts commands.
-    await cursor.moveTo(index === this.steps.length - 1 ? null : step.seq);
+    if (slideIndex < 0 || cursor.target !== null) await cursor.moveTo(slideIndex >= -1 ? null : step.seq);
+    if (slideIndex >= 0) this.#whatIf.slideIndex = slideIndex;
     if (this.shown.value?.index !== this.index) await this.shown.reload();
   }
 
@@ -109,6 +131,7 @@ export class ReplayStore {
     const index = this.#findIndex(ref.at ?? null);
     const step = this.steps[index];
     if (step === undefined) return null;
+    if (step.scene) return { index, step, scene: step.scene, previousSeq: null, isPartway: false };
     const isPartway = this.#isPartway(ref.at ?? null);
     const previous = this.steps.findLast(({ seq }) => seq < step.seq) ?? null;
     const at = isPartway || (source.isLive && ref.at === undefined) ? ref.at : step.seq;
@@ -132,9 +155,22 @@ export class ReplayStore {
   }
 
   #findIndex(position: Position): number {
-    return this.steps[this.#requestedIndex]?.seq === position
+    const steps = this.#ownSteps;
+    const { slideIndex } = this.#whatIf;
+    if (position === null && slideIndex !== null) return steps.length + slideIndex;
+    return steps[this.#requestedIndex]?.seq === position
       ? this.#requestedIndex
-      : findStepIndex(this, position ?? Infinity);
+      : findStepIndex({ steps }, position ?? Infinity);
+  }
+
+  #toSlide(answer: AnswerView | undefined, seq: number): ReplayStore['steps'][number] {
+    const { t, format } = this.#text;
+    const status = {
+      headline: `${t('area.whatIf')}: ${t(answer ? 'whatIf.noAnswer' : 'whatIf.working')}`,
+      body: answer && 'failure' in answer ? format(answer.failure) : '',
+    };
+    const { text = { en: status, ko: status }, scene = NO_SCENE } = answer && 'scene' in answer ? answer : {};
+    return { seq, narration: { kind: 'text', ...text }, figure: { diagram: 'delivery', panels: [] }, scene };
   }
 }
 

@@ -66,7 +66,6 @@
     {#if !cursor.isPast}
       {#if end && !isOnSlide}
         <Button onclick={() => labWindow.openExport()}>{t('recipe.export')}</Button>
-        <Button onclick={() => labWindow.openRerun()}>{t('rerunDialog.action')}</Button>
       {/if}
       <NextButton name="recipeStep">{t(end ? 'rerun.showResult' : 'rerun.play')}</NextButton>
     {/if}

@@ -1,13 +1,10 @@
 <script lang="ts">
-  /** The dialogs of an experiment that the lab plays: the confirmation before it is stopped, and its result. */
-  import { useLabWindow } from '../../../../app/lab-window.svelte.ts';
+  /** The confirmation before an experiment that the lab plays is stopped. */
   import { useText } from '../../../../i18n/use-text.svelte.ts';
   import Button from '../../../../ui/controls/Button.svelte';
   import Dialog from '../../../../ui/overlays/Dialog.svelte';
-  import ResultDialog from './ResultDialog.svelte';
   import { useRerun } from './rerun-store.svelte.ts';
 
-  const labWindow = useLabWindow();
   const rerun = useRerun();
   const { t } = useText();
 </script>
@@ -21,6 +18,4 @@
       <Button kind="primary" onclick={() => answer(true)}>{t('rerun.stop')}</Button>
     {/snippet}
   </Dialog>
-{:else if rerun.isResultShown && labWindow.presented === null}
-  <ResultDialog />
 {/if}

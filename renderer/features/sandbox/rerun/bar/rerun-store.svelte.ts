@@ -9,7 +9,7 @@ import type { SandboxStore } from '../../sandbox-store.svelte.ts';
 /** Follows the experiment that the lab plays. Create it during component initialisation. */
 export class RerunStore {
   readonly live: LiveView<RerunView | null>;
-  /** Whether the result is on screen: in a dialog or, while presenting, as the last slide. */
+  /** Whether the presenter view shows the result, as the slide after the last step. */
   isResultShown = $state(false);
   /** Whether Next was pressed while a step was settling. That press takes effect afterwards. */
   isQueued = $state(false);
@@ -37,7 +37,6 @@ export class RerunStore {
       this.isQueued = false;
       if (labWindow.workspace === 'sandbox' && !labWindow.cursor.isPast) untrack(() => void this.play());
     });
-    // The last slide must not turn into a dialog.
     $effect.pre(() => {
       void labWindow.presented;
       this.isResultShown = false;

@@ -2,20 +2,19 @@
   /** The dialog that starts an experiment again, or gives the reason why the source has none. */
   import { untrack } from 'svelte';
   import { describeMissing, describeOmission } from '#core/lab-api/texts/experiment/describe-steps.ts';
+  import { listChanges } from '#core/lab-api/texts/experiment/list-changes.ts';
   import { BackgroundJob } from '../../../../app/connection/background-job.svelte.ts';
   import { InputQuery } from '../../../../app/connection/input-query.svelte.ts';
   import { useLabWindow } from '../../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../../i18n/format-errors.ts';
   import { useText } from '../../../../i18n/use-text.svelte.ts';
   import Button from '../../../../ui/controls/Button.svelte';
-  import SegmentedControl from '../../../../ui/controls/SegmentedControl.svelte';
   import Select from '../../../../ui/controls/Select.svelte';
   import ErrorBlock from '../../../../ui/ErrorBlock.svelte';
   import Dialog from '../../../../ui/overlays/Dialog.svelte';
   import { formatSourceName } from '../../../sources/source-choices.ts';
   import DiscardedEdit from '../../records/DiscardedEdit.svelte';
   import { useRerun } from '../bar/rerun-store.svelte.ts';
-  import ClientChanges from './ClientChanges.svelte';
   import { RerunForm } from './rerun-form.svelte.ts';
   import StepList from './StepList.svelte';
 
@@ -27,9 +26,14 @@
   const source = $derived(panels.rerun?.source);
   const query = new InputQuery(() => session.call('experiments.read', { source }));
   const job = new BackgroundJob();
-  const form = $derived(
-    query.result && 'experiment' in query.result ? new RerunForm(query.result.experiment) : undefined,
-  );
+  const asked = $derived(panels.rerun?.asked);
+  const form = $derived.by(() => {
+    if (asked) return new RerunForm(asked.experiment, asked.question);
+    return query.result && 'experiment' in query.result ? new RerunForm(query.result.experiment) : undefined;
+  });
+  /** The steps of a kill are generated, and its first stop is the kill. */
+  const hasSteps = $derived(form && !form.changes.kill);
+  const changes = $derived(form ? listChanges(form.changes).join(', ') : '');
   const title = $derived(snapshots.draft.text.title.trim() || (source ? formatSourceName(labWindow, t) : ''));
   const omissions = $derived([
     // The current run has only the steps that have been played.
@@ -44,7 +48,7 @@
 
   $effect(() => {
     if (panels.rerun === null) return;
-    untrack(() => void query.run());
+    if (!asked) untrack(() => void query.run());
     return () => {
       job.cancel();
       job.clearResult();
@@ -57,36 +61,10 @@
     job.run(async (control) => {
       if (session.isRewound()) await cursor.moveTo(null);
       await snapshots.restartLab((restart) =>
-        session.call('experiments.start', { source, ...options, ...restart }, control),
+        session.call('experiments.start', { source, ...options, choice: asked?.choice, ...restart }, control),
       );
     });
 </script>
-
-{#snippet protocol(form: RerunForm)}
-  {const { transactionVersion: original, steps } = $derived(form.experiment)}
-  {const switchNumber = $derived(
-    form.ticked.find((number) => steps[number - 1]?.call === 'lab.setTransactionVersion'),
-  )}
-  <div class="protocol">
-    <b>{t('rerunDialog.protocol')}</b>
-    <SegmentedControl
-      label={t('rerunDialog.protocol')}
-      options={[
-        ...(original === 0 ? [{ value: '0', label: 'TV0' }] : []),
-        { value: '1', label: 'TV1', title: t('bar.oldProtocol') },
-        { value: '2', label: 'TV2', title: t('bar.newProtocol') },
-      ]}
-      value={String(form.transactionVersion)}
-      onChange={(version) => (form.transactionVersion = Number(version) as typeof original)}
-    />
-    {#if form.transactionVersion !== original}
-      <p class="note">
-        {t('rerunDialog.was', { value: `TV${original}` })}
-        {switchNumber ? `· ${t('rerunDialog.switches', { number: switchNumber })}` : ''}
-      </p>
-    {/if}
-  </div>
-{/snippet}
 
 {#if panels.rerun}
   <Dialog
@@ -99,23 +77,25 @@
         savesRuns: String(session.lab?.savesRuns),
         isTemporary: String(Boolean(session.lab?.snapshotCopy)),
       })}
-    width={form ? 1000 : 520}
+    width={hasSteps ? 820 : 520}
     initialFocus='[name="startRerun"]'
   >
     {#if form}
-      <div class="content">
-        <div class="columns">
+      <div class={['content', { steps: hasSteps }]}>
+        {#if asked?.choice}
+          <p>
+            {t('rerunDialog.kill', {
+              ...asked.question.kill,
+              moment: asked.heading,
+              resends: String(asked.choice.resends),
+            })}
+          </p>
+        {:else}
           <StepList {form} />
-          <div class="changes">
-            <p class="note">{t('rerunDialog.change')}</p>
-            <div class="clients">
-              {#each form.clients as client (client.process)}
-                <ClientChanges {form} {client} />
-              {/each}
-            </div>
-            {@render protocol(form)}
-          </div>
-        </div>
+        {/if}
+        {#if changes}
+          <p class="changes">{t('rerunDialog.changes', { changes })}</p>
+        {/if}
         {#if omissions.length > 0}
           <section aria-label={t('rerunDialog.omissions')}>
             <b>{t('rerunDialog.omissions')}</b>
@@ -143,7 +123,7 @@
       </p>
     {/if}
     {#snippet actions()}
-      {#if form}
+      {#if form && hasSteps}
         <Select
           label={t('rerunDialog.firstStop')}
           isInline
@@ -173,43 +153,18 @@
 {/if}
 
 <style>
-  /* The two lists scroll, so that the omissions and an error stay in view. */
   .content {
     display: grid;
-    grid-template-rows: minmax(10rem, 1fr);
     gap: 10px;
     max-height: calc(100vh - 15rem);
   }
-  .columns {
-    display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr) min(17.5rem, 40%);
-    gap: 20px;
-  }
-  .changes,
-  .clients {
-    display: flex;
-    flex-direction: column;
-    gap: 10px;
+  /* The list scrolls, so that the omissions and an error stay in view. */
+  .steps {
+    grid-template-rows: minmax(10rem, 1fr);
   }
   .changes {
-    padding-top: 4px;
-  }
-  .clients {
-    margin: -3px;
-    padding: 3px;
-    overflow-y: auto;
-  }
-  .protocol {
-    display: grid;
-    grid-template-columns: 1fr auto;
-    align-items: center;
-    padding-top: 10px;
-    border-top: 1px solid var(--line);
-  }
-  .note {
-    grid-column: 1 / -1;
-    color: var(--text-2);
-    font-size: var(--fs-dense);
+    color: var(--accent);
+    overflow-wrap: anywhere;
   }
   ul {
     padding-left: 18px;

@@ -3,7 +3,7 @@ import type { rerunDialogEn } from './en.ts';
 /** Korean text of the Run again dialog. */
 export const rerunDialogKo: Record<keyof typeof rerunDialogEn, string> = {
   'rerunDialog.action': '다시 실행',
-  'rerunDialog.hint': '같은 단계를 반복하거나 설정 하나를 바꿔 결과를 비교합니다',
+  'rerunDialog.hint': '이 실행의 단계를 실제 프로세스로 반복합니다',
   'rerunDialog.title': '다시 실행: {title}',
   'rerunDialog.description':
     '{isTemporary, select, true {지금 쓰는 임시 실습 환경을 지우고, } other {}}비어 있는 임시 실습 환경{count, plural, =1 {} other {(브로커 #대)}}에서 실행합니다. {savesRuns, select, true {현재 실행은 먼저 저장되고, 실행 중인 클라이언트는 종료됩니다.} other {실행 중인 클라이언트는 종료됩니다. 이 실습 환경은 실행을 저장하지 않으니 필요하면 먼저 내보내세요.}} 내 실습 환경의 토픽은 그대로 남고 언제든 돌아갈 수 있습니다.',
@@ -15,14 +15,9 @@ export const rerunDialogKo: Record<keyof typeof rerunDialogEn, string> = {
   'rerunDialog.omissions': '반복하지 않는 것',
   'rerunDialog.unplayed':
     '실험의 {number}단계부터는 아직 실행하지 않아 목록에 없습니다. 전체를 반복하려면 소스 메뉴에서 원래 실행을 여세요.',
-  'rerunDialog.change': '원하면 설정을 바꿔 보세요',
-  'rerunDialog.unset': '{key} 설정 안 함',
-  'rerunDialog.was': '원래 값: {value}',
-  'rerunDialog.undo': '되돌리기',
-  'rerunDialog.undo.label': '{key} 되돌리기',
-  'rerunDialog.apply': '적용',
-  'rerunDialog.protocol': '프로토콜',
-  'rerunDialog.switches': '{number}단계에서도 프로토콜을 바꾸지 않습니다',
+  'rerunDialog.changes': '변경: {changes}',
+  'rerunDialog.kill':
+    '“{moment}” 행의 마지막 시점에서 {process:을/를} 강제 종료하기 직전에 멈춥니다. 재시작한 {process:은/는} {resends, select, true {확인받지 못한 레코드를} other {중단된 레코드만}} 다시 보냅니다.',
   'rerunDialog.firstStop': '처음 멈출 단계',
   'rerunDialog.stopsHere': '여기서 멈춤',
   'rerunDialog.noStop': '끝까지 실행',

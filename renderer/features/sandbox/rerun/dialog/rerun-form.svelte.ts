@@ -1,16 +1,9 @@
 import { SvelteSet } from 'svelte/reactivity';
-import type { Experiment, ExperimentStep, SettingChange } from '#core/lab-api/experiment/experiment.ts';
-import {
-  type ExperimentClient,
-  isSend,
-  listActors,
-  listClients,
-  toProperties,
-} from '#core/lab-api/experiment/experiment-clients.ts';
+import type { Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import { isSend, listActors } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { StepCall } from '#core/lab-api/experiment/step-inputs.ts';
-import type { ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import { toForm, toSettings } from '../../producer/producer-form.ts';
+import type { WhatIf } from '#core/lab-api/experiment/what-if.ts';
 
 /** The commands that only prepare an experiment, if they come before any other. */
 const SETUP_CALLS: readonly StepCall[] = [
@@ -27,17 +20,14 @@ export class RerunForm {
   readonly experiment: Experiment;
   /** The steps that the user has unticked. */
   readonly unticked = new SvelteSet<number>();
-  transactionVersion: TransactionVersion;
+  readonly changes: Omit<WhatIf, 'topic'>;
   #firstStop: number;
-  #changes: readonly SettingChange[] = $state.raw([]);
 
-  /** A changed run is offered as its base with those changes, so that other changes replace them. */
-  constructor({ base, ...own }: Experiment) {
-    const experiment = base?.experiment ?? own;
-    const { steps } = experiment;
-    this.experiment = experiment;
-    this.#changes = base?.changes.settings ?? [];
-    this.transactionVersion = $state(base?.changes.transactionVersion ?? experiment.transactionVersion);
+  /** A changed run is offered as its base with those changes, unless a question replaces them. */
+  constructor({ base, ...own }: Experiment, question?: WhatIf) {
+    this.experiment = base?.experiment ?? own;
+    this.changes = question ?? base?.changes ?? { settings: [] };
+    const { steps } = this.experiment;
     this.#firstStop = $state(steps.findIndex((step) => !isSetup(step)) + 1 || 1);
   }
 
@@ -70,13 +60,6 @@ export class RerunForm {
     this.experiment.steps.map((_, index) => index + 1).filter((number) => !this.leftOut.has(number)),
   );
 
-  /** The clients that will start. A change applies to a letter, so a letter that comes again is listed once. */
-  readonly clients: readonly ExperimentClient[] = $derived.by(() =>
-    listClients(this.experiment.steps)
-      .filter(({ index }) => !this.leftOut.has(index + 1))
-      .filter(({ process }, index, all) => all.findIndex((each) => each.process === process) === index),
-  );
-
   /** The first ticked step that waits for the user, or the number after the last step if none does. */
   get firstStop(): number {
     return this.ticked.find((number) => number >= this.#firstStop) ?? this.experiment.steps.length + 1;
@@ -87,30 +70,15 @@ export class RerunForm {
   }
 
   get options(): RerunOptions {
-    const { transactionVersion } = this;
+    const started = this.experiment.steps.flatMap((step, index) =>
+      this.leftOut.has(index + 1) ? [] : step.started,
+    );
     return {
+      ...this.changes,
+      settings: this.changes.settings.filter(({ process }) => started.includes(process)),
       unticked: [...this.leftOut.keys()],
-      settings: this.clients.flatMap(({ process }) => this.listChanges(process)),
       firstStop: this.firstStop,
-      ...(transactionVersion !== this.experiment.transactionVersion && { transactionVersion }),
     };
-  }
-
-  listChanges(process: string): readonly SettingChange[] {
-    return this.#changes.filter((change) => change.process === process);
-  }
-
-  /** Replaces a client's changes with the differences between its original settings and `edited`. */
-  configure({ process, settings }: ExperimentClient, edited: ProducerSettings): void {
-    const [before, after] = [toComparable(settings), toComparable(edited)];
-    const changes = Object.keys({ ...before, ...after })
-      .filter((key) => before[key] !== after[key])
-      .map((key) => ({ process, key, value: after[key] ?? null }));
-    this.#changes = [...this.#changes.filter((change) => change.process !== process), ...changes];
-  }
-
-  undo(change: SettingChange): void {
-    this.#changes = this.#changes.filter((each) => each !== change);
   }
 }
 
@@ -121,12 +89,4 @@ function usesRecords(step: ExperimentStep): boolean {
 
 function isSetup({ origin, call, outcome }: ExperimentStep): boolean {
   return origin === 'earlier' || (SETUP_CALLS.includes(call) && outcome.fenced.length === 0);
-}
-
-/** The producer form spells out the default of `acks`, and a producer keeps its timeout without transactions. Neither is a change. */
-function toComparable(settings: ProducerSettings): ReturnType<typeof toProperties> {
-  return {
-    ...toProperties(toSettings(toForm(settings, ''), settings)),
-    'transaction.timeout.ms': String(settings.transactionTimeoutMs),
-  };
 }

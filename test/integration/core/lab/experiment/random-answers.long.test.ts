@@ -6,9 +6,14 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { CallName, InputOf } from '#core/lab-api/contract.ts';
 import type { SettingChange } from '#core/lab-api/experiment/experiment.ts';
 import { listClients } from '#core/lab-api/experiment/experiment-clients.ts';
+import type { WhatIf } from '#core/lab-api/experiment/what-if.ts';
+import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
+import { listQuestions, readKills } from '../../../../support/lab/ask-what-if.ts';
 import { ask, formatPlayed, pressAtRandom } from '../../../../support/lab/experiment-user.ts';
 import { type Harm, judgeRuns } from '../../../../support/lab/log-judge.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+import { RecipeUser } from '../../../../support/recipes/recipe-user.ts';
 import { sample } from '../../../../support/sample.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env['RERUN_SEEDS'] ?? '1-40').split('-').map(Number);
@@ -93,8 +98,8 @@ function listHarmfulChanges({ lab }: SimLab): readonly (readonly SettingChange[]
 }
 
 /** Expects the answer to a change to state the difference that the judge sees, and no other. */
-async function expectTrueAnswer(sim: SimLab, settings: readonly SettingChange[], hasAutoSends: boolean) {
-  const { result: answer, harms } = await judgeRuns(() => ask(sim, { settings }));
+async function expectTrueAnswer(sim: SimLab, changes: Parameters<typeof ask>[1], hasAutoSends: boolean) {
+  const { result: answer, harms } = await judgeRuns(() => ask(sim, changes));
   if (!('slide' in answer)) return expect.unreachable(answer.text);
   const [first] = answer.slide.panels;
   // A pair that differs is played again, and a control is played again if it does not repeat.
@@ -102,7 +107,7 @@ async function expectTrueAnswer(sim: SimLab, settings: readonly SettingChange[],
   const changedIndex = harms.length - (isEqual ? 1 : 3);
   const isRepeated = first?.title.en === 'As you ran it';
   const pair = [harms[isRepeated ? changedIndex - 1 : 0] ?? [], harms[changedIndex] ?? []] as const;
-  const message = `${JSON.stringify(settings)}\n${answer.text}\n${JSON.stringify(pair)}`;
+  const message = `${JSON.stringify(changes)}\n${answer.text}\n${JSON.stringify(pair)}`;
   for (const [kind, claim] of Object.entries(CLAIMS)) {
     const [before = [], after = []] = pair.map((all) =>
       all.flatMap((each) => (each.kind === kind ? each.name : [])),
@@ -131,5 +136,43 @@ test.each(sample(SEEDS, { long: 4 }))('answers truly about the experiment of see
   const hasAutoSends = sim.lab.recorder.read().omissions.includes('autoSend');
   const changes = listHarmfulChanges(sim);
   for (const index of [seed, seed + 1, seed + 3])
-    await expectTrueAnswer(sim, changes[index % changes.length] ?? [], hasAutoSends);
+    await expectTrueAnswer(sim, { settings: changes[index % changes.length] ?? [] }, hasAutoSends);
+});
+
+/** Expects each row of a kill table to have the harm that the judge sees in the run of its last moment. */
+async function expectTrueKills(lab: StepLab, question: WhatIf): Promise<void> {
+  const { result, harms } = await judgeRuns(() => readKills(lab, question));
+  // The first run has no kill, and each moment has two.
+  const [whole = [], ...trials] = harms;
+  const countTwice = (all: readonly Harm[]) => all.filter(({ kind }) => kind === 'storedTwice').length;
+  for (const { choice, outcomes, title } of result.rows)
+    for (const [column, { text }] of outcomes.entries()) {
+      const index = 4 * choice.message + 2 * Number(choice.outcome === 'released') + column;
+      const said = Number(/(\d+)( of \d+)? twice/.exec(text.en)?.[1] ?? text.en === 'Twice');
+      expect(said, `${title.en}: ${text.en}`).toBe(countTwice(trials[index] ?? []) - countTwice(whole));
+    }
+  count(`kill tables that say “${result.headline.replaceAll(/\b([A-Z]|\d+)\b/g, '_')}”`);
+}
+
+/** Expects every offered question to change something, and to get a true answer. */
+async function expectTrueOffers(sim: SimLab): Promise<void> {
+  const lab = new StepLab(sim);
+  const { questions, experiment } = await listQuestions(lab);
+  for (const { question } of questions.slice(1))
+    if (question.kill) await expectTrueKills(lab, question);
+    else await expectTrueAnswer(sim, question, experiment.omissions.includes('autoSend'));
+}
+
+test.each(sample(process.env['RERUN_SEEDS'] ? SEEDS : SEEDS.slice(0, 5), { long: 0 }))(
+  'offers true answers about the experiment of seed %i',
+  async (seed) => {
+    await expectTrueOffers(await experiment(seed, new SeededRandom(seed)));
+  },
+  900_000,
+);
+
+test.each(sample(RECIPES, { long: 1 }))('offers true answers about the recipe $id', async (recipe) => {
+  const lab = new StepLab(await SimLab.start(recipe.tab === 'replicas' ? 3 : 1));
+  await (await RecipeUser.start(lab, recipe)).pressNext();
+  await expectTrueOffers(lab.sim);
 });

@@ -50,7 +50,7 @@ function isRequired(marker: Marker, format: 'fence' | 'html', { visit }: Origin)
   const { kind, topic } = marker;
   const isRecorded = marker.visit === visit;
   const hasLog = topic.deletedInVisit === undefined;
-  if (isOfDeletedRecord(marker) || kind === 'unsent') return false;
+  if (isOfDeletedRecord(marker) || kind === 'unsent' || kind === 'question') return false;
   if (kind === 'stepnote') return isRecorded;
   if (kind === 'note') return visit !== undefined && (hasLog || isRecorded);
   if (format === 'html') return (kind === 'key' || kind === 'value') && hasLog;
@@ -88,9 +88,7 @@ function expectSteps(
 async function expectExports(driver: ReplayLab, model: MarkedLab, origin: Origin): Promise<void> {
   const { source, place } = origin;
   const rows = await driver.calls['snapshots.listTopics']({ source });
-  const story = source === undefined && {
-    story: { title: '', description: '', notes: await model.listNotes() },
-  };
+  const story = source === undefined && { story: await model.readText() };
   const existing = rows.filter(({ isDeleted }) => !isDeleted);
   const expectFile = async (
     path: string,
@@ -123,7 +121,8 @@ async function expectExports(driver: ReplayLab, model: MarkedLab, origin: Origin
       await driver.calls['opened.close']({ id: opened.archiveId });
     }
   }
-  const hasNoContents = ({ kind }: Marker) => !['key', 'value', 'header', 'unsent'].includes(kind);
+  const hasNoContents = ({ kind }: Marker) =>
+    !['key', 'value', 'header', 'unsent', 'question'].includes(kind);
   await expectFile(await driver.export({ source, redact: true }), hasNoContents, () => false);
   for (const { name: topic } of existing)
     for (const format of ['zip', 'csv', 'json'] as const) {
@@ -146,7 +145,7 @@ test.each(SEEDS)('exports what is ticked and nothing that was deleted (seed %i)'
     await model.act();
   const { visit } = model;
   await expectExports(driver, model, { name: 'the sandbox', place: 'sandbox', visit });
-  const story = { title: '', description: '', notes: await model.listNotes() };
+  const story = await model.readText();
   const whole = await driver.export({ story });
   await expectExports(driver, model, {
     name: 'a snapshot',

@@ -92,7 +92,7 @@ test.each(SEEDS)(
       const whole = await driver.export({ ...source, unsentRecords: 'final' });
       expect(await listUnsent(whole, sent)).toEqual(last.filter((marker) => !sent.has(marker)).sort());
       expect([...(await findMarkers(whole))]).toEqual(expect.arrayContaining(last));
-      // A skipped record that was sent after all, as after Start again, is only in the logs.
+      // A skipped record that was sent after all, as after Rewind list, is only in the logs.
       const { verdict, text } = await ask(driver.sim, await driver.open(path));
       expect(verdict === 'same' || (text === labMessage('lab.rerun.cutList').text && skips(seed)), text).toBe(
         true,

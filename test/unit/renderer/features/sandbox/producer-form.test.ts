@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { classifyGuarantee } from '../../../../../renderer/drawings/system/guarantee.ts';
+import { classifyGuarantee } from '#core/lab-api/guarantee.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import {
   findProblems,

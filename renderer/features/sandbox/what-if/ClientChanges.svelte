@@ -6,16 +6,16 @@
     type ExperimentClient,
     toProperties,
   } from '#core/lab-api/experiment/experiment-clients.ts';
-  import { classifyGuarantee } from '../../../../drawings/system/guarantee.ts';
-  import { useText } from '../../../../i18n/use-text.svelte.ts';
-  import Button from '../../../../ui/controls/Button.svelte';
-  import SegmentedControl from '../../../../ui/controls/SegmentedControl.svelte';
-  import ProducerDialog from '../../producer/ProducerDialog.svelte';
-  import type { RerunForm } from './rerun-form.svelte.ts';
+  import { classifyGuarantee } from '#core/lab-api/guarantee.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
+  import ProducerDialog from '../producer/ProducerDialog.svelte';
+  import type { ChangeForm } from './change-form.svelte.ts';
 
   const ISOLATION_LEVELS = ['read_committed', 'read_uncommitted'] as const;
 
-  const { form, client }: { readonly form: RerunForm; readonly client: ExperimentClient } = $props();
+  const { form, client }: { readonly form: ChangeForm; readonly client: ExperimentClient } = $props();
   const { t } = useText();
   const changes = $derived(form.listChanges(client.process));
   const settings = $derived(applyChanges(client.settings, client.process, changes));
@@ -53,17 +53,17 @@
   {/if}
   {#each changes as change (change.key)}
     {const { key, value } = $derived(change)}
-    <p class="mono changed">{value === null ? t('rerunDialog.unset', { key }) : `${key}=${value}`}</p>
+    <p class="mono changed">{value === null ? t('whatIf.unset', { key }) : `${key}=${value}`}</p>
     <p>
-      {t('rerunDialog.was', { value: toProperties(client.settings)[key] ?? t('producer.unset') })}
+      {t('whatIf.was', { value: toProperties(client.settings)[key] ?? t('producer.unset') })}
       ·
       <button
         type="button"
         class="link"
-        aria-label={t('rerunDialog.undo.label', { key })}
+        aria-label={t('whatIf.undo.label', { key })}
         onclick={() => undo(change)}
       >
-        {t('rerunDialog.undo')}
+        {t('whatIf.undo')}
       </button>
     </p>
   {/each}

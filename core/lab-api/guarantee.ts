@@ -1,4 +1,4 @@
-import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { ProducerSettings } from './views/lab-views.ts';
 
 /** The name of a delivery guarantee. */
 export type Guarantee = 'atMostOnce' | 'atLeastOnce' | 'idempotent' | 'transactional';
