@@ -49,7 +49,7 @@ test('answers the questions, and ends the talk, its page and its snapshot with t
   );
   await expectNoViolations(page, 'the kill table');
 
-  await presenter.open();
+  await ui.button('Present').click();
   for (const headline of [OWN_ID, KILL]) {
     await presenter.main.getByRole('button', { name: 'Next', exact: true }).click();
     await expect(presenter.headline).toHaveText(headline);
@@ -118,7 +118,7 @@ test('stops answering when it is cancelled or left, and asks about a step', asyn
   await ui.button('Change something else…').click();
   expect(countAnswers()).toBe(1);
   await page.getByRole('radio', { name: 'Leave out a step' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Step', exact: true }).click();
+  await page.getByRole('dialog').getByRole('combobox', { name: 'Step' }).click();
   await page.getByRole('option', { name: /C commits/ }).click();
   await ui.button('Ask').click();
   await expect(whatIf.answer.getByRole('heading')).toHaveText(
@@ -132,7 +132,7 @@ test('a recipe’s result leads to the questions about that recipe alone', async
   await ui.openSandbox();
   for (const name of [/^Fence a zombie/, /^Cause a duplicate/]) {
     await ui.button('Things to try').click();
-    await page.getByRole('button', { name }).first().click();
+    await page.getByRole('dialog').getByRole('button', { name }).click();
     await guide.hasStep();
     await guide.finish();
   }
