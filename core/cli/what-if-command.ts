@@ -3,7 +3,8 @@ import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { listQuestions } from '#core/lab/commands/list-questions.ts';
 import { answerWhatIf, type WhatIfAnswer } from '#core/lab/result/ask.ts';
 import { nameMoment } from '#core/lab/result/kill-table.ts';
-import type { AnswerView, TitledQuestion } from '#core/lab-api/experiment/what-if.ts';
+import type { AnswerView } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { TitledQuestion } from '#core/lab-api/experiment/what-if.ts';
 import {
   CommandError,
   EXIT_INCOMPLETE,

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { list, metadata, name, oneOf, optional, struct } from '#core/events/event-fields.ts';
 import { integerBetween, OFFSET_MAX } from './common-schemas.ts';
-import { FIGURE_NAMES_MAX, STORY_LIMITS } from './views/story-views.ts';
+import { FIGURE_NAMES_MAX, STORY_LIMITS } from './views/story-limits.ts';
 
 /** Version 0.7.0 and earlier did not record the start of a run. */
 const start = metadata(v.optional(integerBetween(0, OFFSET_MAX), 0));

@@ -23,14 +23,13 @@ import { RECORDED_RUN } from './recorded-run-schema.ts';
 import { DEMO_TEXT } from './texts/demo-text.ts';
 import type { DemoSentence, DemoSituation } from './views/demo-views.ts';
 import { CONDITION_NAMES, MOMENT_NAMES } from './views/moment-views.ts';
+import { FIGURE_NAMES_MAX, STORY_LIMITS } from './views/story-limits.ts';
 import {
   FIGURE_DIAGRAMS,
   FIGURE_LAYERS,
-  FIGURE_NAMES_MAX,
   type FigureSpec,
   ROW_STATES,
   RUN_ORIGINS,
-  STORY_LIMITS,
   STORY_SUBJECTS,
   type Story,
   type StoryStep,

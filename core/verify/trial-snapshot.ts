@@ -7,7 +7,8 @@ import { describeSchedule, verifyMessage } from '#core/lab-api/texts/verify-mess
 import { violationMessage } from '#core/lab-api/texts/violation-messages.ts';
 import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
 import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
-import { FIGURE_NAMES_MAX, type StoryStep } from '#core/lab-api/views/story-views.ts';
+import { FIGURE_NAMES_MAX } from '#core/lab-api/views/story-limits.ts';
+import type { StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Explanation, Schedule } from '#core/lab-api/views/verify-views.ts';
 import { type ReportLanguage, translate } from './format-report.ts';
 import { parseStoredTrial, type StoredTrial } from './stored-trial.ts';

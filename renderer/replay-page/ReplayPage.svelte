@@ -3,7 +3,7 @@
   import { formatMessage } from '#core/base/format-message.ts';
   import { joinFirst } from '#core/base/join-first.ts';
   import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';
-  import type { Bilingual } from '#core/lab-api/views/story-views.ts';
+  import type { Bilingual } from '#core/lab-api/views/scenario-text.ts';
   import { runShortcut } from '../app/keyboard-shortcuts.ts';
   import { captureStepKeys, createStepKeys } from '../app/step-keys.ts';
   import { formatRunName } from '../features/snapshots/format-run.ts';

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';
-import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import { readReplayPage } from '../support/snapshot/replay-page.ts';
 import { fixturePath, repositoryPath } from '../support/system/files.ts';
 import { expectNoViolations } from './accessibility.ts';

@@ -1,6 +1,8 @@
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
+import { DEFAULT_SETTINGS } from '../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { READER, ResultScripts } from '../support/lab/result-scripts.ts';
+import { setList } from '../support/lab/set-list.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { CallGate } from './call-gate.ts';
 import { type LabFixture, test } from './lab-fixture.ts';
@@ -12,6 +14,7 @@ import { StepControl } from './pages/step-control.ts';
 import { WhatIfPage } from './pages/what-if-page.ts';
 
 const OWN_ID = /^With transactional.id=order-svc-c for C, billing receives ORD-3 and ORD-4 twice/;
+const ORDERS = ['ORD-1', 'ORD-2'].map((key) => ({ key, value: 'paid', headers: [] }));
 const KILL = /^Wherever B dies, the transaction is all or nothing/;
 
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -84,6 +87,20 @@ test('answers the questions, and ends the talk, its page and its snapshot with t
     await expect(page.getByRole('heading', { name: KILL })).toBeVisible({ timeout: 90_000 });
     await expect(page.getByRole('row', { name: /After PrepareCommit/ })).toContainText('2 of 2 twice');
   }
+});
+
+test('a web page does not inherit the tick for unsent records', async ({ page, lab }) => {
+  const [ui, dialog] = [new LabPage(page), new ExportDialog(page)];
+  await lab.call('producers.start', DEFAULT_SETTINGS);
+  await setList((name, input) => lab.call(name, input), 'A', ORDERS);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  await page.getByRole('button', { name: /^Send/ }).first().click();
+  await expect(page.getByRole('main')).toContainText('stored a new record');
+  await ui.button('Export').click();
+  await dialog.root.getByLabel(/never sent/).check();
+  for (const name of ['Web page', 'Log snapshot']) await dialog.root.getByRole('radio', { name }).check();
+  await expect(dialog.root.getByLabel(/never sent/)).not.toBeChecked();
 });
 
 test('plays a row of the kill table live, from just before the kill', async ({ page, lab }) => {

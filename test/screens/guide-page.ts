@@ -57,7 +57,7 @@ export class GuidePage {
   /** Locates an element whose name starts with a label. A shortcut, hint or value may follow. A recipe's step is ignored. */
   find(role: Role, english: string, parent: Page | Locator = this.#page): Locator {
     return parent
-      .getByRole(role, { name: new RegExp(`^${this.label(english)}($|[ :])`) })
+      .getByRole(role, { name: new RegExp(`^${this.label(english)}($|[ :…])`) })
       .and(this.#page.locator(':not([name="recipeStep"])'));
   }
 

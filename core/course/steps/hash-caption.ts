@@ -1,5 +1,5 @@
 import { murmur2 } from '#core/client/producer/partitioning/partitioner.ts';
-import type { Bilingual } from '#core/lab-api/views/story-views.ts';
+import type { Bilingual } from '#core/lab-api/views/scenario-text.ts';
 
 /** Returns the Java partitioner's calculation for a key, as the title of a figure's panel. */
 export function describeKeyHash(key: string, partitionCount: number): Bilingual<string> {

@@ -4,7 +4,8 @@ import type { Message } from '#core/base/message.ts';
 import { command, query } from '../call.ts';
 import { integerBetween, presentSourceRef, restartOptions, topic } from '../common-schemas.ts';
 import type { TransactionVersion } from '../views/lab-views.ts';
-import type { Bilingual } from '../views/story-views.ts';
+import type { Bilingual } from '../views/scenario-text.ts';
+import type { Scene } from '../views/story-views.ts';
 import {
   EXPERIMENT_LIMITS,
   type ExperimentStep,
@@ -14,7 +15,18 @@ import {
   type SettingChange,
   type StepRef,
 } from './experiment.ts';
-import { type AnswerView, KEPT_QUESTIONS_MAX, KILL_CHOICE, type QuestionsView, WHAT_IF } from './what-if.ts';
+import type { ResultVerdict } from './result-figure.ts';
+import { KEPT_QUESTIONS_MAX, KILL_CHOICE, type QuestionsView, WHAT_IF } from './what-if.ts';
+
+/** The slide that answers a question, or why its runs could not be completed. */
+export type AnswerView =
+  | {
+      /** The answer in one clause. */
+      readonly summary: ResultVerdict;
+      readonly text: Bilingual<{ readonly headline: string; readonly body: string }>;
+      readonly scene: Scene;
+    }
+  | { readonly failure: Message };
 
 /** Steps are numbered from 1. */
 const stepNumber = integerBetween(1, EXPERIMENT_LIMITS.steps + 1);

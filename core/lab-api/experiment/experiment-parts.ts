@@ -124,3 +124,23 @@ export function findNamedSteps(
   ];
   return named.every((step) => step !== undefined) ? named : undefined;
 }
+
+/** Returns a question as it reads once some steps are removed, or undefined if it is about those. */
+export function removeSteps(
+  experiment: Experiment,
+  question: WhatIf,
+  removed: readonly ExperimentStep[],
+): WhatIf | undefined {
+  const { omitted, kill } = question;
+  const { steps = [] } = findPart(experiment, question.topic) ?? {};
+  const rest = steps.filter((step) => !removed.includes(step));
+  const step = omitted && findStep(steps, omitted);
+  if (omitted)
+    return step && rest.includes(step) ? { ...question, omitted: toStepRef(rest, step) } : undefined;
+  if (!kill) return question;
+  const own = listTransactions(steps, kill.process)[kill.transaction] ?? [];
+  const transaction = listTransactions(rest, kill.process).findIndex((all) =>
+    all.some((each) => own.includes(each)),
+  );
+  return transaction < 0 ? undefined : { ...question, kill: { ...kill, transaction } };
+}

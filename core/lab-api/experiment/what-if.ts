@@ -1,8 +1,7 @@
 /** A question about an experiment, and its answer. A question is stored with a run, and so can come from a file. */
 import * as v from 'valibot';
-import type { Message } from '#core/base/message.ts';
 import { integerBetween, topic } from '../common-schemas.ts';
-import type { Bilingual, Scene } from '../views/story-views.ts';
+import type { Bilingual } from '../views/scenario-text.ts';
 import { CHANGES, EXPERIMENT_LIMITS, type Experiment, type MissingReason } from './experiment.ts';
 import type { ResultCell, ResultVerdict } from './result-figure.ts';
 import { letter } from './step-inputs.ts';
@@ -50,16 +49,6 @@ export type KillTable = {
     readonly choice: KillChoice;
   }[];
 };
-
-/** The slide that answers a question, or why its runs could not be completed. */
-export type AnswerView =
-  | {
-      /** The answer in one clause. */
-      readonly summary: ResultVerdict;
-      readonly text: Bilingual<{ readonly headline: string; readonly body: string }>;
-      readonly scene: Scene;
-    }
-  | { readonly failure: Message };
 
 /** A question with its wording. */
 export type TitledQuestion = { readonly question: WhatIf; readonly title: Bilingual<string> };

@@ -9,7 +9,8 @@ import type {
   LessonText,
   LessonView,
 } from '../views/lesson-views.ts';
-import { type Bilingual, createStory, type Story } from '../views/story-views.ts';
+import type { Bilingual } from '../views/scenario-text.ts';
+import { createStory, type Story } from '../views/story-views.ts';
 
 /** One page of a lesson. `answer` is the step that settles the prediction. */
 export interface LessonPage extends LessonStep {

@@ -1,8 +1,8 @@
 /** View types for challenges. A game is identified by its challenge, its program and its list of moves. */
 import type { ChallengeId, ChapterId } from '../course-outline.ts';
 import type { FaultKind } from '../fault-kinds.ts';
+import type { Bilingual } from './scenario-text.ts';
 import type { SequenceView } from './sequence-views.ts';
-import type { Bilingual } from './story-views.ts';
 import type { Anomaly } from './verify-views.ts';
 
 /** The moves that inject a fault at the waiting request. `CHALLENGE_TEXT` describes each one. */

@@ -4,8 +4,9 @@ import type { ExampleProject, LessonId, STARTER_PROJECT, StarterProgram } from '
 import type { ChallengeWork, Solution } from './challenge-views.ts';
 import type { TransactionVersion } from './lab-views.ts';
 import type { NarrationValues } from './moment-views.ts';
+import type { Bilingual } from './scenario-text.ts';
 import type { ClaimId } from './scenario-views.ts';
-import type { Bilingual, FigureSpec } from './story-views.ts';
+import type { FigureSpec } from './story-views.ts';
 
 type Question = { readonly prompt: string; readonly options: readonly string[] };
 

@@ -2,7 +2,8 @@
 
 import type { RecordedRun } from '../recorded-run.ts';
 import type { RunName } from '../run-name.ts';
-import type { Bilingual, Narration, Scene, StoryText } from './story-views.ts';
+import type { Bilingual } from './scenario-text.ts';
+import type { Narration, Scene, StoryText } from './story-views.ts';
 
 /** A step of a story with everything that its figure draws. */
 export type ReplayStep = {

@@ -52,3 +52,6 @@ export type CourseText = {
     readonly scenarios: { readonly [scenario: string]: ScenarioText };
   };
 };
+
+/** A value in each of the application's languages. */
+export type Bilingual<T> = { readonly en: T; readonly ko: T };

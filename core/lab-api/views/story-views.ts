@@ -16,21 +16,13 @@ import type { LaneView, ProcessView, TransactionView } from './lab-views.ts';
 import type { MomentNarration, NarrationValues } from './moment-views.ts';
 import type { ProducerDiagramView } from './producer-diagram-views.ts';
 import type { ReplicaDiagramView } from './replica-views.ts';
+import type { Bilingual } from './scenario-text.ts';
 import type { SequenceView } from './sequence-views.ts';
 import type { SystemMessage, SystemView } from './system-views.ts';
-
-/** The limits of a story, in items and characters. */
-export const STORY_LIMITS = { steps: 200, notes: 200, title: 200, text: 4_000 } as const;
-
-/** The limit of each list of names in a figure. */
-export const FIGURE_NAMES_MAX = 100;
 
 /** The parts of a lab that a story can be about. */
 export const STORY_SUBJECTS = ['demo', 'sandbox', 'lesson'] as const;
 export type StorySubject = (typeof STORY_SUBJECTS)[number];
-
-/** A value in each of the application's languages. */
-export type Bilingual<T> = { readonly en: T; readonly ko: T };
 
 /** The text of a step as data, never markup. `formatCaption` turns it into sentences. */
 export type Narration =
@@ -42,8 +34,11 @@ export type Narration =
       readonly values: NarrationValues;
     }
   | MomentNarration
-  /** A lesson's text. It is stored filled in, so that a file outlives changes to the course. */
-  | ({ readonly kind: 'text' } & Bilingual<{ readonly headline: string; readonly body: string }>);
+  /** A lesson's text. It is stored filled in, so that a file outlives changes to the course. A What if answer is never stored. */
+  | ({ readonly kind: 'text'; readonly isAnswer?: true } & Bilingual<{
+      readonly headline: string;
+      readonly body: string;
+    }>);
 
 /** The diagrams that a step can show. `fencing` is the demo's: the producers of one ID, their coordinator and the lanes. */
 export const FIGURE_DIAGRAMS = [

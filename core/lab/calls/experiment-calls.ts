@@ -1,9 +1,8 @@
 import { Task } from '#core/base/task.ts';
-import { findNamedSteps } from '#core/lab-api/experiment/experiment-parts.ts';
 import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import type { StoryText } from '#core/lab-api/views/story-views.ts';
 import { listQuestions } from '../commands/list-questions.ts';
-import { planRerun, readExperiment, requireExperiment } from '../commands/plan-rerun.ts';
+import { carryQuestions, planRerun, readExperiment, requireExperiment } from '../commands/plan-rerun.ts';
 import { describeOrigin } from '../commands/run-origin.ts';
 import type { Lab } from '../lab.ts';
 import { readRunText } from '../notes/drafts.ts';
@@ -39,7 +38,7 @@ export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'
     'experiments.start': async ({ source: id, discardsRun, ...options }, control) => {
       const restart = requireRestart(lab);
       const task = new Task({ ...control, clock: lab.clock });
-      const { notes, questions: kept, ...view } = await describeOriginal(lab, id, task);
+      const { notes, questions: kept = [], ...view } = await describeOriginal(lab, id, task);
       const source = await lab.getSource({ source: id });
       const plan = await planRerun(
         lab,
@@ -48,12 +47,9 @@ export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'
         task,
         control?.signal,
       );
-      const rerun = {
-        ...plan,
-        origin: describeOrigin(plan, await readExperiment(source, task), options),
-      };
-      const { experiment } = plan.comparison?.base ?? plan;
-      const questions = options.kill ? [] : kept?.filter((each) => findNamedSteps(experiment, each));
+      const found = await requireExperiment(source, task);
+      const rerun = { ...plan, origin: describeOrigin(plan, found, options) };
+      const questions = options.kill ? [] : carryQuestions(kept, found.experiment, options, plan);
       await restart(
         { ...lab.createClusterDirectory(), clients: [], notes: [], questions, view, rerun },
         discardsRun,

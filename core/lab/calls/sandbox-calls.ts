@@ -2,7 +2,7 @@ import { sleep } from '#core/base/clock.ts';
 import { findFreeName } from '#core/base/free-name.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
-import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import { growTopic } from '../clients/lab-clients.ts';
 import {
   cleanSandboxLog,

@@ -3,9 +3,15 @@ import { requireNonNull } from '#core/base/assert.ts';
 import type { Task } from '#core/base/task.ts';
 import { isSamePartition } from '#core/base/topic-partition.ts';
 import { isWithinLimits } from '#core/lab-api/experiment/check-limits.ts';
-import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
+import type { Experiment, ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
-import { findStep } from '#core/lab-api/experiment/experiment-parts.ts';
+import {
+  findNamedSteps,
+  findPart,
+  findStep,
+  removeSteps,
+} from '#core/lab-api/experiment/experiment-parts.ts';
+import type { WhatIf } from '#core/lab-api/experiment/what-if.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { Note, StoryText } from '#core/lab-api/views/story-views.ts';
@@ -120,6 +126,21 @@ export async function planRerun(
   const own = await readScript(base.experiment, async ({ id }) => base.lists.get(id) ?? [], createId);
   const { numbers } = changed.recording;
   return { ...plan, comparison: { base: own, changes, numbers, slide, digest: changed.digest } };
+}
+
+/** Returns the kept questions that still apply to a plan, with the names that their steps have in it. */
+export function carryQuestions(
+  questions: readonly WhatIf[],
+  original: Experiment,
+  { topic, unticked }: Pick<RerunOptions, 'topic' | 'unticked'>,
+  plan: RerunPlan,
+): readonly WhatIf[] {
+  const { steps = [] } =
+    (topic === undefined ? (original.base?.experiment ?? original) : findPart(original, topic)) ?? {};
+  const removed = unticked.flatMap((number) => steps[number - 1] ?? []);
+  return questions
+    .flatMap((question) => removeSteps(original, question, removed) ?? [])
+    .filter((question) => findNamedSteps((plan.comparison?.base ?? plan).experiment, question));
 }
 
 /** Gives a note to the step during which its moment began, or its record was stored. Returns undefined for a record that no step stored, or outside `span`. */

@@ -1,6 +1,7 @@
 import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
 import { listChanges } from '#core/lab-api/texts/experiment/list-changes.ts';
-import { type RunOrigin, STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
+import type { RunOrigin } from '#core/lab-api/views/story-views.ts';
 import { type RerunPlan, toChanges } from '../result/rerun.ts';
 import { isSameData } from '../result/same-data.ts';
 import type { SourceExperiment } from '../sources/source.ts';

@@ -5,13 +5,8 @@ import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
 import type { History } from '#core/history/history.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
 import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
-import {
-  createStory,
-  getPinKey,
-  type Note,
-  STORY_LIMITS,
-  type Story,
-} from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
+import { createStory, getPinKey, type Note, type Story } from '#core/lab-api/views/story-views.ts';
 import { toDeletedKey } from '#core/snapshot/scope/topic-choice.ts';
 import { isCoordinatorTopic } from '#core/snapshot/source/log-snapshot.ts';
 import type { RunText } from '../notes/drafts.ts';

@@ -47,7 +47,10 @@ export async function answerQuestions(
         signal: task.signal,
       });
       if ('scene' in view)
-        slides.set(question, { narration: { kind: 'text', ...view.text }, scene: view.scene });
+        slides.set(question, {
+          narration: { kind: 'text', ...view.text, isAnswer: true },
+          scene: view.scene,
+        });
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
     }

@@ -16,13 +16,13 @@ import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { DRAFT } from '#core/lab-api/story-schema.ts';
 import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import type { SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import {
   type Draft,
   hasUnexportedNotes,
   listTopicNotes,
   type Note,
   type NoteTopic,
-  STORY_LIMITS,
   type Story,
   type StoryText,
   toRunDraftKey,

@@ -9,7 +9,7 @@ import {
   RESEND_KEY,
   toProperties,
 } from '#core/lab-api/experiment/experiment-clients.ts';
-import type { ChangeList } from '#core/lab-api/experiment/experiment-contract.ts';
+import type { AnswerView, ChangeList } from '#core/lab-api/experiment/experiment-contract.ts';
 import {
   countPartitions,
   findNamedSteps,
@@ -17,7 +17,7 @@ import {
   findStep,
   listTopics,
 } from '#core/lab-api/experiment/experiment-parts.ts';
-import type { AnswerView, WhatIf } from '#core/lab-api/experiment/what-if.ts';
+import type { WhatIf } from '#core/lab-api/experiment/what-if.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';

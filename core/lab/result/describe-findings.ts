@@ -20,7 +20,8 @@ function nameRecords({ kind, items, topic }: Finding, language: ScenarioLanguage
   if (items.size > 3) return undefined;
   const names = [...items.values()].flatMap(({ record }) => (record ? formatRecordName(record) : []));
   const bearers = topic?.records.filter((record) => names.includes(formatRecordName(record))) ?? [];
-  const isClear = kind === 'keySplit' || bearers.length === items.size;
+  const isClear =
+    kind === 'keySplit' || (bearers.length === items.size && new Set(names).size === items.size);
   if (!isClear || names.some((name) => countColumns(name) > LABEL_COLUMNS)) return undefined;
   const text = language === 'ko' ? names.join(', ') : new Intl.ListFormat('en-GB').format(names);
   return countColumns(text) <= COLUMNS.records ? text : undefined;

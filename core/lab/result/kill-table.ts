@@ -1,8 +1,9 @@
 /** Judges the runs in which a producer was killed, and puts them into one table. */
 import type { Omission } from '#core/lab-api/experiment/experiment.ts';
+import type { AnswerView } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { ResultCell, ResultVerdict } from '#core/lab-api/experiment/result-figure.ts';
 import type { MessageRef } from '#core/lab-api/experiment/step-inputs.ts';
-import type { AnswerView, KillChoice, KillTable } from '#core/lab-api/experiment/what-if.ts';
+import type { KillChoice, KillTable } from '#core/lab-api/experiment/what-if.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import { describeOmissions } from './describe-findings.ts';
 import { createLabeller } from './draw-result.ts';
@@ -18,6 +19,7 @@ const CELLS_MAX = 3;
 export interface KillTrial {
   readonly result: RunResult;
   readonly isTransactional: boolean;
+  readonly awaitsAcks: boolean;
   /** The producer's own setting. */
   readonly resendsByDefault: boolean;
   /** The messages that waited, until the kill. */
@@ -154,7 +156,7 @@ export function createKillSlide(
     };
   });
   const has = (column: number, kind: keyof Harm) => moments.some(({ harms }) => harms[column]?.[kind]);
-  const finding = findPattern(isTransactional, has);
+  const finding = findPattern(whole, has);
   const counts = {
     count: moments.filter(({ harms }) => harms.some(isHarmed)).length,
     moments: moments.length,
@@ -188,7 +190,11 @@ export function createKillSlide(
 }
 
 /** Returns the text that is true of all moments. */
-function findPattern(isTransactional: boolean, has: (column: number, kind: keyof Harm) => boolean) {
+function findPattern(
+  { isTransactional, awaitsAcks }: KillTrial,
+  has: (column: number, kind: keyof Harm) => boolean,
+) {
+  if (!awaitsAcks && has(0, 'missing') && !has(0, 'duplicates') && !has(1, 'duplicates')) return 'loss';
   const isOnly = !has(0, 'duplicates') && !has(1, 'missing');
   if (!isOnly || (isTransactional && has(0, 'missing'))) return 'mixed';
   if (!has(0, 'missing') && !has(1, 'duplicates')) return 'safe';

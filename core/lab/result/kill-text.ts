@@ -14,9 +14,12 @@ const en = {
   'headline.safe': 'Wherever {process} dies, each record is delivered once.',
   'body.safe': '',
   'summary.safe': 'Each record once, at all {moments, number} moments',
+  'headline.loss': 'At {count, number} of {moments, number} moments, a kill of {process} loses records.',
+  'body.loss': 'With acks=0, {process} waits for no ACK, so it cannot tell which records to send again.',
+  'summary.loss': 'At {count, number} of {moments, number} moments, records are missing',
   'headline.mixed':
     'At {count, number} of {moments, number} moments, a kill of {process} loses or duplicates records.',
-  'body.mixed': 'The result depends on the moment of the kill, and on what {process} does after its restart.',
+  'body.mixed': '',
   'summary.mixed': 'At {count, number} of {moments, number} moments, records are missing or duplicated',
 
   'header.killed': '{process} is killed',
@@ -24,7 +27,7 @@ const en = {
   'header.receives': 'read_committed would receive, if the restarted {process}…',
   'column.default': '{isTransactional, select, true {checks the log first} other {goes on}}',
   'column.resends':
-    'sends again {isTransactional, select, true {what was not confirmed} other {from the first record without an ACK}}',
+    'sends again {isTransactional, select, true {what was not confirmed} other {from the first record that awaited an ACK}}',
   'phase.none': 'Before a record is stored',
   'phase.ongoing': 'While the transaction is Ongoing',
   'phase.decided': 'After PrepareCommit, before {process} gets the response',
@@ -57,9 +60,14 @@ const ko: Record<KillTextKey, string> = {
   'headline.safe': '{process:이/가} 언제 죽어도 모든 레코드가 한 번씩 전달됩니다.',
   'body.safe': '',
   'summary.safe': '{moments, number}개 시점 모두 한 번씩 전달됩니다',
+  'headline.loss':
+    '{moments, number}개 시점 중 {count, number}개에서 {process:을/를} 강제 종료하면 레코드가 빠집니다.',
+  'body.loss':
+    'acks=0이면 ACK를 기다리지 않으므로 {process:은/는} 어떤 레코드를 다시 보내야 하는지 알 수 없습니다.',
+  'summary.loss': '{moments, number}개 시점 중 {count, number}개에서 레코드가 빠집니다',
   'headline.mixed':
     '{moments, number}개 시점 중 {count, number}개에서 {process:을/를} 강제 종료하면 레코드가 빠지거나 중복됩니다.',
-  'body.mixed': '결과는 종료 시점과 재시작한 {process}의 동작에 따라 달라집니다.',
+  'body.mixed': '',
   'summary.mixed': '{moments, number}개 시점 중 {count, number}개에서 레코드가 빠지거나 중복됩니다',
 
   'header.killed': '{process}의 종료 시점',
@@ -67,7 +75,7 @@ const ko: Record<KillTextKey, string> = {
   'header.receives': '재시작한 {process}의 동작별 read_committed 수신 결과',
   'column.default': '{isTransactional, select, true {로그를 먼저 확인} other {이어서 전송}}',
   'column.resends':
-    '{isTransactional, select, true {확인받지 못한 레코드} other {ACK가 없는 첫 레코드부터}} 재전송',
+    '{isTransactional, select, true {확인받지 못한 레코드} other {ACK를 기다리던 첫 레코드부터}} 재전송',
   'phase.none': '레코드가 저장되기 전',
   'phase.ongoing': '트랜잭션이 Ongoing인 동안',
   'phase.decided': 'PrepareCommit 이후, {process:이/가} 응답을 받기 전',

@@ -2,8 +2,13 @@
 import type { Message } from '#core/base/message.ts';
 import type { TaskControl } from '#core/base/task.ts';
 import type { Changes, Experiment } from '#core/lab-api/experiment/experiment.ts';
-import type { ChangeList, PlayedStep, RerunView } from '#core/lab-api/experiment/experiment-contract.ts';
-import type { AnswerView, KillChoice, WhatIf } from '#core/lab-api/experiment/what-if.ts';
+import type {
+  AnswerView,
+  ChangeList,
+  PlayedStep,
+  RerunView,
+} from '#core/lab-api/experiment/experiment-contract.ts';
+import type { KillChoice, WhatIf } from '#core/lab-api/experiment/what-if.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import type { RunOrigin, StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { KillMoment } from './kill-table.ts';

@@ -4,8 +4,7 @@ import type { ExperimentStep, Omission } from '#core/lab-api/experiment/experime
 import type { ChangeList } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { ResultFigure, ResultVerdict } from '#core/lab-api/experiment/result-figure.ts';
 import { describeStep } from '#core/lab-api/texts/experiment/describe-steps.ts';
-import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
-import type { Bilingual } from '#core/lab-api/views/story-views.ts';
+import type { Bilingual, ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import {
   describeChanges,
   describeDelivery,

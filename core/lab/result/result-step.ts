@@ -1,7 +1,8 @@
 /** The last step of a run that repeated an experiment. It holds its results as data, so later work does not change it. */
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
-import { STORY_LIMITS, type Story, type StoryStep } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
+import type { Story, StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { ResultSlide } from './result-slide.ts';
 
 /** Returns the step that shows a slide at a position of a history. */

@@ -1,7 +1,6 @@
 /** The texts of a result, as ICU messages. A result step stores them filled in. */
 import { createTextFormatter } from '#core/lab-api/texts/experiment/experiment-text.ts';
-import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
-import type { Bilingual } from '#core/lab-api/views/story-views.ts';
+import type { Bilingual, ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 
 const IS = '{records} {count, plural, one {is} other {are}}{isGone, select, true { {not}} other {}}';
 const RECEIVES = '{group} {isGone, select, true {no longer } other {}}receives';
@@ -22,7 +21,7 @@ const en = {
     '{isGone, select, true { no longer} other {}} in more than one partition',
   waiting: `${IS} waiting behind the last stable offset`,
   notStored:
-    '{records} {count, plural, one {is} other {are}} {isGone, select, true {no longer missing} other {not stored}}',
+    '{records} {isGone, select, true {{count, plural, one {reaches} other {reach}} the log} other {{count, plural, one {is} other {are}} not stored}}',
   fenced: '{process} is {isGone, select, true {not } other {}}fenced',
   committed: `${IS} committed`,
   stored: `${IS} stored outside a transaction`,
@@ -117,7 +116,7 @@ const ko: Record<ResultTextKey, string> = {
     '{isAllGone, select, true {레코드가 순서대로 저장됩니다} other {{records}의 순서가 {isGone, select, true {바뀌지 않습니다} other {바뀝니다}}}}',
   keySplit: `{isNamed, select, true {{records}} other {{count, number}개의}} 키가 여러 파티션에 저장${DONE}`,
   waiting: '{records:이/가} LSO 뒤에서 {isGone, select, true {기다리지 않습니다} other {기다립니다}}',
-  notStored: '{records:이/가} {isGone, select, true {빠지지 않습니다} other {저장되지 않습니다}}',
+  notStored: '{records:이/가} {isGone, select, true {로그에 기록됩니다} other {저장되지 않습니다}}',
   fenced: `{process:이/가} 펜싱${DONE}`,
   committed: `{records:이/가} 커밋${DONE}`,
   stored: `{records:이/가} 트랜잭션 없이 저장${DONE}`,

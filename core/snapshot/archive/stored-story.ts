@@ -10,12 +10,12 @@ import { listDrawnTopics } from '#core/lab-api/run-name.ts';
 import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
 import { type NarrationValues, omitTransactionTopics } from '#core/lab-api/views/moment-views.ts';
 import type { SnapshotCheck, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import {
   findPinPosition,
   findStepIndex,
   hasText,
   isStepWithin,
-  STORY_LIMITS,
   type Story,
   type StoryStep,
   selectSteps,

@@ -2,9 +2,8 @@
 
 import { formatLines } from '#core/course/excerpts.ts';
 import type { LessonView } from '#core/lab-api/views/lesson-views.ts';
-import type { CourseText, Statement } from '#core/lab-api/views/scenario-text.ts';
+import type { Bilingual, CourseText, Statement } from '#core/lab-api/views/scenario-text.ts';
 import { CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
-import type { Bilingual } from '#core/lab-api/views/story-views.ts';
 import { findTerms } from '../../ui/terms/terms.ts';
 import { readLines } from '../course/code/excerpts.ts';
 import { getLabLink } from '../course/lesson/lab-links.ts';

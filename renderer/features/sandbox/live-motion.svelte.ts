@@ -1,6 +1,7 @@
 import { untrack } from 'svelte';
 import { isSamePartition } from '#core/base/topic-partition.ts';
-import { FIGURE_NAMES_MAX, type Scene } from '#core/lab-api/views/story-views.ts';
+import { FIGURE_NAMES_MAX } from '#core/lab-api/views/story-limits.ts';
+import type { Scene } from '#core/lab-api/views/story-views.ts';
 import type { SystemView } from '#core/lab-api/views/system-views.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import { Player } from '../../drawings/player.svelte.ts';

@@ -192,6 +192,7 @@ export const snapshotsEn = {
     '{state, select, whole {This file can be run again, because it includes your sandbox steps.} partial {This file can be run again, without the steps that involve data it leaves out.} redacted {A redacted file cannot be run again.} unexported {This file cannot be run again, because its steps need data that it leaves out.} older {This file cannot be run again, because the original has no sandbox steps.} tooLarge {This file cannot be run again, because the experiment is too large.} other {This file cannot be run again, because a step or a list is not valid.}}',
   'export.questions':
     '{isRedacted, select, true {A redacted file has no What if slides.} other {The file ends with {count, plural, one {# What if slide} other {# What if slides}}.}}',
+  'export.questions.unsent': 'A slide that needs unsent records is left out, unless you include them.',
   'export.rewound':
     'You are viewing an earlier moment, but the file also includes everything that has happened since then.',
   'export.wholeRun': 'The file also includes the steps that come after the step that you are viewing.',

@@ -2,7 +2,7 @@
 import type { RunName } from '#core/lab-api/run-name.ts';
 import type { MomentText } from '#core/lab-api/views/moment-views.ts';
 import type { SavedRunNotice, SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
-import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import { formatBytes, formatDateTime } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { RECIPES } from '../sandbox/recipes/recipes.ts';

@@ -184,6 +184,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{state, select, whole {샌드박스에서 한 조작이 담기므로 이 파일은 다시 실행할 수 있습니다.} partial {이 파일은 다시 실행할 수 있지만, 담기지 않는 데이터와 관련된 단계는 빠집니다.} redacted {마스킹한 파일은 다시 실행할 수 없습니다.} unexported {필요한 데이터가 담기지 않아 이 파일은 다시 실행할 수 없습니다.} older {원본에 샌드박스 조작 기록이 없어 이 파일은 다시 실행할 수 없습니다.} tooLarge {실험이 너무 커서 이 파일은 다시 실행할 수 없습니다.} other {올바르지 않은 단계나 목록이 있어 이 파일은 다시 실행할 수 없습니다.}}',
   'export.questions':
     '{isRedacted, select, true {마스킹한 파일에는 ‘만약에’ 슬라이드가 담기지 않습니다.} other {파일 끝에 ‘만약에’ 슬라이드 {count, number}개가 담깁니다.}}',
+  'export.questions.unsent': '보낸 적 없는 레코드가 필요한 슬라이드는 그 레코드를 담을 때만 들어갑니다.',
   'export.rewound': '지금은 지난 시점을 보고 있지만, 파일에는 그 뒤에 일어난 일까지 모두 담깁니다.',
   'export.wholeRun': '지금 보고 있는 단계뿐 아니라 이후 단계도 파일에 담깁니다.',
   'export.stepLimit':

@@ -65,7 +65,7 @@ export class SnapshotsStore {
   isSelectionShown = $state(false);
   format: 'fence' | 'html' = $state('fence');
   isRedacted = $state(false);
-  /** Whether the file has the producers' whole lists. Each export begins without them. */
+  /** Whether the file has the producers' whole lists. Each export and each format begins without them. */
   hasUnsentRecords = $state(false);
   /** The run and the result of the recipe whose button opened the dialog. */
   recipe: { readonly run: RecordedRun; readonly result: string } | undefined = $state.raw();
@@ -258,6 +258,7 @@ export class SnapshotsStore {
 
   chooseFormat(format: SnapshotsStore['format']): void {
     this.format = format;
+    this.hasUnsentRecords = false;
     this.#replan();
   }
 

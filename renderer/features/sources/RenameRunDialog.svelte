@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Changes the title of a saved run. It stays open if the title cannot be stored. */
   import type { SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
-  import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+  import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';

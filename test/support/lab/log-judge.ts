@@ -7,7 +7,7 @@ import { Lab } from '#core/lab/lab.ts';
 import type { SimClock } from '#core/sim/sim-clock.ts';
 import { advanceUntilSettled } from '../fakes/simulated-time.ts';
 
-/** A violated guarantee for one record. `name` is its topic and key, so the keys of a topic must be unique. */
+/** A violated guarantee for one record. `name` is its topic and key. Only `storedTwice` tells the updates of one key apart. */
 export interface Harm {
   readonly kind: 'lost' | 'storedTwice' | 'receivedTwice' | 'abortedReceived' | 'outOfOrder';
   readonly name: string;
@@ -75,8 +75,8 @@ async function readCopies(lab: Lab) {
   const { value: lanes } = await advanceUntilSettled(lab.clock as SimClock, reading, 1);
   return lanes.flatMap(({ topic, partition, batches }) =>
     batches.flatMap(({ records, marker, verdict }) =>
-      (marker ? [] : records).map(({ key, offset }) => ({
-        ...{ name: `${topic} ${key}`, place: `${topic} ${partition} ${offset}`, partition, offset },
+      (marker ? [] : records).map(({ key, value, offset }) => ({
+        ...{ name: `${topic} ${key}`, value, place: `${topic} ${partition} ${offset}`, partition, offset },
         isAborted: verdict === 'aborted',
         isDeliverable: verdict === 'plain' || verdict === 'committed',
       })),
@@ -110,10 +110,19 @@ async function listHarms({ lab, sends, polls }: Watched): Promise<readonly Harm[
     const copy = deliverable.find((each) => each.name === name);
     return copy && !resent.includes(name) ? { ...copy, producer, topic: name.split(' ')[0] } : [];
   });
+  const isUpdated = ({ name }: { name: string }) =>
+    [
+      ...Map.groupBy(
+        sends.filter((each) => each.name === name),
+        ({ producer }) => producer,
+      ).values(),
+    ].some(({ length }) => length > 1);
   const arrived = [...copies.map(({ name }) => name), ...(await deliverHeld(lab))];
   const found = {
     lost: acknowledged.filter(({ name }) => !arrived.includes(name)),
-    storedTwice: listRepeats(deliverable),
+    storedTwice: listRepeats(
+      deliverable.map((copy) => (isUpdated(copy) ? { name: `${copy.name} ${copy.value}` } : copy)),
+    ),
     receivedTwice: listRepeats(received.filter(({ isProcessor }) => !isProcessor)),
     abortedReceived: received.filter(({ isAborted }) => isAborted),
     outOfOrder: stored.filter(({ producer, topic, partition, offset }, index) =>

@@ -5,6 +5,7 @@ import { isSend } from '#core/lab-api/experiment/experiment-clients.ts';
 import { listTransactions } from '#core/lab-api/experiment/experiment-parts.ts';
 import type { MessageRef, StepAction } from '#core/lab-api/experiment/step-inputs.ts';
 import type { KillChoice } from '#core/lab-api/experiment/what-if.ts';
+import { getAcks } from '#core/lab-api/guarantee.ts';
 import { DEFAULT_TEMPLATE } from '#core/lab-api/record-template.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { LabProcess } from '../../clients/producers/lab-process.ts';
@@ -72,6 +73,7 @@ class Trial {
     const { label, settings } = this.#client;
     return {
       isTransactional: settings.transactionalId !== null,
+      awaitsAcks: getAcks(settings) !== '0',
       resendsByDefault: this.#resendsByDefault,
       messages: this.#messages,
       hasReturned: this.#hasReturned,
@@ -90,8 +92,11 @@ class Trial {
       call: 'producers.setRecords',
       input: { ...this.#letter, records, count },
     };
-    const commit: StepAction[] =
-      transactionalId === null ? [] : [{ call: 'producers.commit', input: this.#letter }];
+    // Both send a batch that still lingers.
+    const end: StepAction = {
+      call: transactionalId === null ? 'producers.flush' : 'producers.commit',
+      input: this.#letter,
+    };
     this.#firstSend = ledger.sends.length;
     this.#resendsByDefault = settings.resendsUnconfirmed === true;
     lab.bus.subscribe(({ type, data }) => {
@@ -99,7 +104,7 @@ class Trial {
         this.#isCommitted ||= data.to === 'CompleteCommit';
     });
     await act({ call: 'faults.startStepping', input: { ...this.#letter, isExclusive: true } });
-    const message = await this.#stepThrough([...this.#actions, ...commit], choice?.message);
+    const message = await this.#stepThrough([...this.#actions, end], choice?.message);
     if (!choice || !message) return;
     const countSent = () => (list ? this.#client.listPosition : this.#client.generatedCount);
     const sentCount = countSent();
@@ -109,9 +114,10 @@ class Trial {
       if (unsent > 0 && unsent !== count)
         await act({ call: 'producers.setRecords', input: { ...this.#letter, count: unsent } });
       if (unsent > 0) await act({ call: 'producers.send', input: this.#letter });
+      if (this.#client.hasPendingRecords) await act(end);
     } else if (!(choice.resends ? this.#hasReturned : this.#isCommitted)) {
       const edits = this.#actions.every(isSend) ? [] : [undoEdits];
-      for (const action of [...edits, ...this.#actions, ...commit]) await act(action);
+      for (const action of [...edits, ...this.#actions, end]) await act(action);
     }
   }
 

@@ -2,13 +2,8 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { formatMessage } from '#core/base/format-message.ts';
 import type { LessonStep, LessonText, LessonView } from '#core/lab-api/views/lesson-views.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
-import type {
-  Bilingual,
-  FigureLayer,
-  FigurePanel,
-  FigureScript,
-  FigureSpec,
-} from '#core/lab-api/views/story-views.ts';
+import type { Bilingual } from '#core/lab-api/views/scenario-text.ts';
+import type { FigureLayer, FigurePanel, FigureScript, FigureSpec } from '#core/lab-api/views/story-views.ts';
 import type { TemporaryLabOptions } from '../lab-context.ts';
 import type { Run } from '../runner.ts';
 import { createVariant } from '../scenarios/scenario.ts';

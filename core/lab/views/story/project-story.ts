@@ -14,12 +14,11 @@ import { type Seq, sliceBy } from '#core/history/timeline.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { findRecipe, findStepRecipe, listDrawnTopics } from '#core/lab-api/run-name.ts';
 import { type MomentName, omitTransactionTopics } from '#core/lab-api/views/moment-views.ts';
+import { FIGURE_NAMES_MAX, STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import {
   createStory,
-  FIGURE_NAMES_MAX,
   type FigureSpec,
   type Note,
-  STORY_LIMITS,
   type Story,
   type StoryStep,
 } from '#core/lab-api/views/story-views.ts';

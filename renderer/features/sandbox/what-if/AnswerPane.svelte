@@ -1,12 +1,9 @@
 <script lang="ts">
   /** The slide that answers a question, with the controls that keep it and play it. */
   import type { Experiment } from '#core/lab-api/experiment/experiment.ts';
+  import type { AnswerView } from '#core/lab-api/experiment/experiment-contract.ts';
   import { listTransactions } from '#core/lab-api/experiment/experiment-parts.ts';
-  import {
-    type AnswerView,
-    KEPT_QUESTIONS_MAX,
-    type TitledQuestion,
-  } from '#core/lab-api/experiment/what-if.ts';
+  import { KEPT_QUESTIONS_MAX, type TitledQuestion } from '#core/lab-api/experiment/what-if.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';

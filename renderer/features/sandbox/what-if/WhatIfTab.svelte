@@ -1,8 +1,9 @@
 <script lang="ts">
   /** The questions about an experiment, beside the answer to the selected one. */
   import Plus from '@lucide/svelte/icons/plus';
+  import type { AnswerView } from '#core/lab-api/experiment/experiment-contract.ts';
   import type { ResultVerdict } from '#core/lab-api/experiment/result-figure.ts';
-  import { type AnswerView, toQuestionKey } from '#core/lab-api/experiment/what-if.ts';
+  import { toQuestionKey } from '#core/lab-api/experiment/what-if.ts';
   import { describeMissing } from '#core/lab-api/texts/experiment/describe-steps.ts';
   import { LiveView } from '../../../app/connection/live-view.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

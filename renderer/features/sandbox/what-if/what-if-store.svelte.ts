@@ -1,8 +1,8 @@
 import { createContext, untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { TaskProgress } from '#core/base/task.ts';
+import type { AnswerView } from '#core/lab-api/experiment/experiment-contract.ts';
 import {
-  type AnswerView,
   KEPT_QUESTIONS_MAX,
   type QuestionsView,
   toQuestionKey,
@@ -108,9 +108,9 @@ export class WhatIfStore {
     if (!this.hasSlides) return [];
     // Each step of a talk would outdate the answers, whose simulations would compete with it.
     const isSettled = !this.#labWindow.source.isLive || this.#rerun.view?.end;
-    return this.slideIndex !== null || isSettled
-      ? [...this.kept.slice(this.slideIndex ?? 0), ...this.kept]
-      : [];
+    if (this.slideIndex !== null) return this.kept.slice(this.slideIndex, this.slideIndex + 2);
+    // A stranger's file must not start twenty simulations by being opened.
+    return this.kept.slice(0, isSettled ? 1 : 0);
   }
 
   findAnswer(question: WhatIf): AnswerView | undefined {

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Exports the selected source as a log snapshot or a web page. The export continues if the dialog is closed. */
   import { EXPORT_FORMATS } from '#core/lab-api/views/snapshot-views.ts';
-  import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+  import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
   import { desktop } from '../../../app/connection/desktop.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { combineKnown, loadViews } from '../../../app/connection/live-view.svelte.ts';
@@ -157,7 +157,7 @@
         <p class="description"><b>{t('export.description')}:</b> {snapshots.description}</p>
       {/if}
       <TopicList />
-      {#if plan?.unsentRecordCount && format === 'fence' && !snapshots.isRedacted}
+      {#if plan?.unsentRecordCount && (format === 'fence' || plan.questionCount > 0) && !snapshots.isRedacted}
         <label>
           <input type="checkbox" bind:checked={snapshots.hasUnsentRecords}>
           {t('export.unsentRecords', { count: plan.unsentRecordCount })}
@@ -174,6 +174,9 @@
       {#if plan?.questionCount && !exportedFile}
         <p class="description">
           {t('export.questions', { count: plan.questionCount, isRedacted: String(snapshots.isRedacted) })}
+          {plan.unsentRecordCount && !snapshots.hasUnsentRecords && !snapshots.isRedacted
+            ? t('export.questions.unsent')
+            : ''}
         </p>
       {/if}
       {#if cursor.isPast}

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Edits the note of one position or record. Every change is stored at once, so closing the dialog loses nothing. */
-  import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+  import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
   import { combineKnown } from '../../../app/connection/live-view.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';

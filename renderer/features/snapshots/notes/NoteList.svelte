@@ -1,7 +1,8 @@
 <script lang="ts">
   /** The notes of the selected source, to edit or delete, and the unexported notes of other sources. */
   import Trash from '@lucide/svelte/icons/trash-2';
-  import { type Draft, getPinKey, type Note, STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+  import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
+  import { type Draft, getPinKey, type Note } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatDateTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';

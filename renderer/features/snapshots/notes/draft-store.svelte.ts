@@ -1,5 +1,6 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import {
   type Draft,
   getPinKey,
@@ -7,7 +8,6 @@ import {
   type Note,
   type NotePin,
   type NoteTopic,
-  STORY_LIMITS,
   type StoryText,
   toArchiveDraftKey,
   toRunDraftKey,

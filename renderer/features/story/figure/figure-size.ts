@@ -3,8 +3,9 @@
 import { countColumns, measureCell } from '#core/lab-api/experiment/result-figure.ts';
 import { PRODUCERS_MAX } from '#core/lab-api/views/delivery-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import type { Bilingual } from '#core/lab-api/views/scenario-text.ts';
 import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
-import type { Bilingual, Scene } from '#core/lab-api/views/story-views.ts';
+import type { Scene } from '#core/lab-api/views/story-views.ts';
 import { CELL_WIDTH_MIN } from '../../../drawings/lane/lane-geometry.ts';
 import { countLaneCells, measureStageLane } from '../../../drawings/lane/lane-layout.ts';
 import { findRejectionAtEnd } from '../../../drawings/lane/lane-rejected-writes.ts';

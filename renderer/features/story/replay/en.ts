@@ -16,6 +16,7 @@ export const replayEn = {
   'replay.point.readAgain': 'Read again',
   'replay.point.cleaned': 'Log cleaned',
   'replay.point.unfenced': 'Without fencing',
+  'replay.point.whatIf': 'What if',
   'replay.point.outcome': 'Outcome',
   'replay.point.killed': '{client} is killed',
   'replay.point.brokerDown': 'Broker down',

@@ -18,6 +18,7 @@ export const replayKo: Record<keyof typeof replayEn, string> = {
   'replay.point.readAgain': '다시 읽기',
   'replay.point.cleaned': '로그 정리',
   'replay.point.unfenced': '펜싱이 없다면',
+  'replay.point.whatIf': '만약에',
   'replay.point.outcome': '결과',
   'replay.point.killed': '{client} 강제 종료',
   'replay.point.brokerDown': '브로커 중지',

@@ -36,6 +36,7 @@ const COLORS = {
   cleaned: 'status-plain',
   unfenced: 'status-aborted',
   outcome: 'status-plain',
+  whatIf: 'status-plain',
   killed: 'process-dead',
   brokerDown: 'process-dead',
   fenced: 'status-rejected',
@@ -124,6 +125,7 @@ export function toOutline(
 function classify(narration: Narration | null, isLast: boolean): Kind | undefined {
   if (narration === null) return undefined;
   // A lesson, a challenge and a trial store only text, which leads up to their last step.
+  if (narration.kind === 'text' && narration.isAnswer) return 'whatIf';
   if (narration.kind === 'text') return isLast ? 'outcome' : undefined;
   if (narration.kind === 'demo') return DEMO_KINDS[narration.situation];
   const { change, marker } = narration.values;

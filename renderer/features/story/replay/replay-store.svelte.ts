@@ -1,6 +1,6 @@
 import { createContext, untrack } from 'svelte';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
-import type { AnswerView } from '#core/lab-api/experiment/what-if.ts';
+import type { AnswerView } from '#core/lab-api/experiment/experiment-contract.ts';
 import { findStepIndex, type Scene, type Story, type StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Position } from '../../../app/connection/cursor.svelte.ts';
 import { createAdaptiveView, type LiveView, SourceView } from '../../../app/connection/live-view.svelte.ts';
@@ -170,7 +170,12 @@ export class ReplayStore {
       body: answer && 'failure' in answer ? format(answer.failure) : '',
     };
     const { text = { en: status, ko: status }, scene = NO_SCENE } = answer && 'scene' in answer ? answer : {};
-    return { seq, narration: { kind: 'text', ...text }, figure: { diagram: 'delivery', panels: [] }, scene };
+    return {
+      seq,
+      narration: { kind: 'text', ...text, isAnswer: true },
+      figure: { diagram: 'delivery', panels: [] },
+      scene,
+    };
   }
 }
 

@@ -67,9 +67,19 @@ test('acks=0 loses a record that no restart sends again', async () => {
   await press(lab, 'send');
   const { headline, lines } = await readKills(lab, killAt(0));
   expect([headline, lines[0]]).toEqual([
-    'At 1 of 2 moments, a kill of A loses or duplicates records.',
+    'At 1 of 2 moments, a kill of A loses records.',
     'Before a record is stored | 1 moment | Missing | Missing',
   ]);
+});
+
+test('tries a Send whose batch lingers', async () => {
+  const lab = await startShop({
+    transactionalId: null,
+    config: { 'linger.ms': '600000', 'delivery.timeout.ms': '900000' },
+  });
+  await press(lab, 'send');
+  await lab.press('producers.flush', A);
+  expect((await readKills(lab, killAt(0))).headline).toMatch(/must choose between losing/);
 });
 
 test('offers no kill of a producer that stored nothing', async () => {

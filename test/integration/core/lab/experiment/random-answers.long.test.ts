@@ -144,13 +144,19 @@ async function expectTrueKills(lab: StepLab, question: WhatIf): Promise<void> {
   const { result, harms } = await judgeRuns(() => readKills(lab, question));
   // The first run has no kill, and each moment has two.
   const [whole = [], ...trials] = harms;
-  const countTwice = (all: readonly Harm[]) => all.filter(({ kind }) => kind === 'storedTwice').length;
+  // A processor copies a duplicate to its own topic, under the same key.
+  const countTwice = (all: readonly Harm[]) =>
+    new Set(all.flatMap(({ kind, name }) => (kind === 'storedTwice' ? name.split(' ')[1] : []))).size;
   for (const { choice, outcomes, title } of result.rows)
     for (const [column, { text }] of outcomes.entries()) {
       const index = 4 * choice.message + 2 * Number(choice.outcome === 'released') + column;
       const said = Number(/(\d+)( of \d+)? twice/.exec(text.en)?.[1] ?? text.en === 'Twice');
-      expect(said, `${title.en}: ${text.en}`).toBe(countTwice(trials[index] ?? []) - countTwice(whole));
+      const message = `${title.en}: ${text.en}\n${JSON.stringify([whole, trials[index]])}`;
+      expect(said, message).toBe(countTwice(trials[index] ?? []) - countTwice(whole));
     }
+  // Only a producer that awaits no ACK can lose what it is set to send again.
+  if (!result.body.includes('acks=0'))
+    expect(result.rows.map(({ outcomes }) => outcomes[1]?.text.en).join()).not.toMatch(/missing/i);
   count(`kill tables that say “${result.headline.replaceAll(/\b([A-Z]|\d+)\b/g, '_')}”`);
 }
 

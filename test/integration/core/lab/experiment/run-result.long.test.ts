@@ -6,7 +6,7 @@ import { sleep } from '#core/base/clock.ts';
 import type { RerunOptions } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { ResultCell } from '#core/lab-api/experiment/result-figure.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
-import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
 import { deleteRecords } from '../../../../support/lab/delete-records.ts';

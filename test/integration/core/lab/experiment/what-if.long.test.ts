@@ -1,6 +1,7 @@
 /** The questions that change a topic or a step, the parts of an experiment, and the questions that a run keeps. */
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { carryQuestions } from '#core/lab/commands/plan-rerun.ts';
 import { toStepRef } from '#core/lab-api/experiment/experiment-parts.ts';
 import type { WhatIf } from '#core/lab-api/experiment/what-if.ts';
 import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
@@ -62,6 +63,21 @@ test('compares a run with one that leaves out a step, and names that step withou
   expect([played.verdict, played.stepCount]).toEqual(['differs', steps.length - 1]);
 });
 
+test('a kept question stays about its step when an earlier one is unticked', async () => {
+  const lab = await startShop({ transactionalId: null });
+  for (const _ of [1, 2, 3]) await lab.press('producers.send', A);
+  const experiment = lab.sim.lab.recorder.read();
+  const unticked = [experiment.steps.findIndex(({ call }) => call === 'producers.send') + 1];
+  const askAbout = (ordinal: number): WhatIf[] => [
+    { ...OWN, omitted: { call: 'producers.send', ...A, ordinal } },
+    { ...OWN, kill: { ...A, transaction: ordinal } },
+  ];
+  const { player } = await startRerun(lab.sim, { unticked });
+  expect(carryQuestions([0, 2].flatMap(askAbout), experiment, { unticked }, player.plan)).toEqual(
+    askAbout(1),
+  );
+});
+
 test('asks about each of several recipes alone, although their clients have the same letters', async () => {
   const lab = new StepLab(await SimLab.start());
   for (const wanted of ['zombie', 'duplicate']) {
@@ -116,7 +132,7 @@ test('stores a kept question in a snapshot, and its answer in both languages onl
   const lab = await fenceZombie();
   const { questions, slides, path, source } = await exportKept(lab, [OTHER_ID]);
   expect(questions).toEqual([OTHER_ID]);
-  expect(slides).toEqual([{ kind: 'text', ...(await answer(lab, OTHER_ID)).text }]);
+  expect(slides).toEqual([{ kind: 'text', ...(await answer(lab, OTHER_ID)).text, isAnswer: true }]);
   expect(slides[0]).toMatchObject((await answer(lab, OTHER_ID, source)).text);
   expect([slides[0]?.en.headline, slides[0]?.ko.headline].join()).toMatch(/stored twice.*2번 저장/);
   expect([...(await readEntries(path)).values()].join()).not.toContain('stored twice');

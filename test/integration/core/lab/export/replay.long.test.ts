@@ -6,7 +6,7 @@ import { messageOptions } from '#core/base/format-message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { RECENT_DRAFTS_MAX } from '#core/lab/notes/drafts.ts';
-import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
 import { toHeadline } from '../../../../support/headline.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';

@@ -6,12 +6,8 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { exportSource } from '#core/cli/export-with-lab.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_BYTES_MAX, SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
-import {
-  type Note,
-  STORY_LIMITS,
-  toArchiveDraftKey,
-  toVisitDraftKey,
-} from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
+import { type Note, toArchiveDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { describeSavedRun } from '../../../../../renderer/features/snapshots/format-run.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
-import { findStepIndex, STORY_LIMITS, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
+import { findStepIndex, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
 import { toHeadline } from '../../../../support/headline.ts';
 import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
