@@ -45,7 +45,7 @@ export class Bench {
   }
 
   /** Returns true if the checkout has a command, and so the feature of that name. */
-  has(command: 'compare' | 'rerun'): boolean {
+  has(command: 'compare' | 'rerun' | 'what-if'): boolean {
     const { stdout } = spawnSync(process.execPath, [this.#cli, '--help'], { encoding: 'utf8' });
     return new RegExp(`^ +${command} `, 'm').test(stdout);
   }

@@ -134,11 +134,13 @@ async function timeNewRuns(bench: Bench, ui: TimedWindow, isUsed: boolean): Prom
   await ui.click(page.getByRole('tab', { name: 'System' }), SANDBOX);
   await ui.click(ui.button('Add producer'), ADDED);
   await ui.click(ui.button(/^Send/), SENT);
+  if (bench.has('what-if')) {
+    const answered: Result = ['[aria-label=Answer] h2', /./];
+    await ui.timeClick('What if, to the first answer', page.getByRole('tab', { name: 'What if' }), answered);
+    await ui.click(page.getByRole('tab', { name: 'System' }), SANDBOX);
+  }
   await ui.timeClick('open Run again', ui.button('Run again'), ['[role=dialog], dialog', /What happened/]);
   await page.getByLabel('Stop first before step').click();
   await page.getByRole('option', { name: 'Play to the end' }).click();
-  await ui.timeClick('Run again, to its result', ui.button('Start'), [
-    'button',
-    /Show (the result|both results)/,
-  ]);
+  await ui.timeClick('Run again, to its result', ui.button('Start'), ['button', /Show the result/]);
 }
