@@ -13,6 +13,8 @@ const KEPT = { start: 16, before: 12, after: 16, afterId: 8 };
 /** The varying words are found in this many of the first texts, and as many of the last. */
 const SAMPLE_SIZE = 8;
 const PLACES_MAX = 5;
+/** An ellipsis for fewer characters would not even save a word. */
+const GAP_MIN = 6;
 /** Limits how often contents that still read alike are given further parts. */
 const ROUNDS_MAX = 3;
 
@@ -171,16 +173,16 @@ function surround(offset: number, form: keyof typeof ENDS): Range {
 function joinRanges(text: string, ranges: Range[]): string {
   // Never cut before the second half of a surrogate pair.
   const align = (at: number) => ((text.charCodeAt(at) & 0xfc00) === 0xdc00 ? at + 1 : at);
-  const parts: string[] = [];
-  let end = 0;
-  for (const [from, to] of ranges.sort((a, b) => a[0] - b[0])) {
-    if (to <= end) continue;
-    // An ellipsis for one or two characters would save nothing.
-    const start = from <= end + 2 ? end : align(from);
-    if (start > end) parts.push('…');
-    parts.push(text.slice(start, align(to)));
-    end = align(to);
+  if (ranges.some(([from], index) => from < (ranges[index - 1]?.[0] ?? 0)))
+    ranges.sort((a, b) => a[0] - b[0]);
+  let joined = '';
+  let [start, end] = [0, 0];
+  for (const [from, to] of ranges) {
+    if (from >= end + GAP_MIN) {
+      joined += `${text.slice(start, end)}…`;
+      start = align(from);
+    }
+    end = Math.max(end, align(to));
   }
-  if (end < text.length) parts.push('…');
-  return parts.join('');
+  return joined + (text.length < end + GAP_MIN ? text.slice(start) : `${text.slice(start, end)}…`);
 }

@@ -274,8 +274,8 @@ function previewLong(
       if (bytes === null || bytes.length <= WHOLE_BYTES_MAX) continue;
       const content = readContent(bytes, toPayloadContexts(context, record.headers)[part]);
       const { prefix, text, form } = content;
-      // A line has room for more of a decoded value than a drawing has.
-      if (prefix && form === 'text' && prefix.length + text.length <= PREVIEW_LENGTH_MAX)
+      // A line has room for more of a value than a drawing has.
+      if (form === 'text' && prefix.length + text.length <= PREVIEW_LENGTH_MAX)
         previews.set(bytes, prefix + text);
       else contents.set(bytes, content);
     }

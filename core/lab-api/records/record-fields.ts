@@ -148,8 +148,12 @@ function toHeaders(json: string): unknown {
   });
 }
 
-/** Matches the apostrophe that a CSV export puts before text that a spreadsheet would run as a formula, or that only looks guarded. */
-export const FORMULA_GUARD = /^'(?='*[-=+@\t\r＝＋－＠])/;
+/** Matches text that a spreadsheet would run as a formula, or that only looks guarded. */
+const FORMULA = /^'*[-=+@\t\r＝＋－＠]/;
+
+/** Puts an apostrophe before such text, for a CSV export. */
+export const guardFormula = (text: string): string => (FORMULA.test(text) ? `'${text}` : text);
+const unguardFormula = (text: string) => (text[0] === "'" && FORMULA.test(text) ? text.slice(1) : text);
 
 /** Returns the cells of a row as JSON fields. An empty cell is absent, except for the value, which is then empty. */
 export function toFields(columns: readonly string[], cells: readonly string[]): Fields {
@@ -157,7 +161,7 @@ export function toFields(columns: readonly string[], cells: readonly string[]): 
   const isGuarded = isExport || isDump(columns);
   const fields = new Map<string, string>();
   for (const [index, name] of columns.entries()) {
-    const cell = isGuarded ? (cells[index] ?? '').replace(FORMULA_GUARD, '') : (cells[index] ?? '');
+    const cell = isGuarded ? unguardFormula(cells[index] ?? '') : (cells[index] ?? '');
     if (cell === '' && name !== 'value' && !isExport) continue;
     fields.set(name, name === 'headers' && isJson(cell) ? cell.trim() : JSON.stringify(cell));
   }

@@ -5,7 +5,7 @@
  * that a spreadsheet would run as a formula gets a leading apostrophe, and so does such text after apostrophes of its own.
  */
 
-import { stringify } from 'csv-stringify/sync';
+import { csvFormatRow, csvFormatValue } from 'd3-dsv';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
@@ -18,7 +18,7 @@ import {
 } from '#core/inspect/read/inspected-batch.ts';
 import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import { readControlStatus } from '#core/inspect/transactions/partition-report.ts';
-import { FORMULA_GUARD } from '#core/lab-api/records/record-fields.ts';
+import { guardFormula } from '#core/lab-api/records/record-fields.ts';
 import { type PartitionSegments, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
 
@@ -212,9 +212,6 @@ function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
     : [text, 'utf8'];
 }
 
-/** The row's end is added separately. With CRLF as its `record_delimiter`, the library would copy every cell to search it. */
-const CSV_OPTIONS = { eof: false, escape_formulas: true } as const;
-
 /** Yields a record as a CSV row in `COLUMNS` order. */
 function* formatCsvRow(record: ExportedRecord): Generator<string, void> {
   const { offset, timestamp, verdict, producerId, epoch, sequence, key, keyEncoding, value, valueEncoding } =
@@ -222,15 +219,12 @@ function* formatCsvRow(record: ExportedRecord): Generator<string, void> {
   const headers = record.headers.length === 0 ? '[]' : JSON.stringify(record.headers);
   // Only the key, the value and the headers can need escaping.
   const start = `${offset},${timestamp},${verdict},${producerId},${epoch},${sequence},${record.transactionFirstOffset ?? ''},${record.markerOffset ?? ''},`;
-  const guard = (text: string | null) => text?.replace(FORMULA_GUARD, "''") ?? null;
-  const cells = [guard(key), keyEncoding, guard(value), valueEncoding, headers];
-  if (!cells.some(isLongText)) return yield `${start}${stringify([cells], CSV_OPTIONS)}\r\n`;
+  const cells = [guardFormula(key ?? ''), keyEncoding, guardFormula(value ?? ''), valueEncoding, headers];
+  if (!cells.some(isLongText)) return yield `${start}${csvFormatRow(cells)}\r\n`;
   yield start;
-  const quote = (piece: string, isFirst: boolean): string =>
-    stringify([[piece]], { quoted: true, eof: false, escape_formulas: isFirst });
   for (const [index, cell] of cells.entries()) {
-    if (isLongText(cell)) yield* quoteInPieces(cell, quote);
-    else yield stringify([[cell]], CSV_OPTIONS);
+    if (isLongText(cell)) yield* quoteInPieces(cell, (piece) => `"${piece.replaceAll('"', '""')}"`);
+    else yield csvFormatValue(cell);
     yield index === cells.length - 1 ? '\r\n' : ',';
   }
 }
@@ -254,15 +248,12 @@ function isLongText(cell: unknown): cell is string {
  * Yields a long text as one quoted string. Escaping it at once would block, and take many times its size in memory.
  * @param quote Returns a piece escaped and in double quotes.
  */
-function* quoteInPieces(
-  text: string,
-  quote: (piece: string, isFirst: boolean) => string,
-): Generator<string, void> {
+function* quoteInPieces(text: string, quote: (piece: string) => string): Generator<string, void> {
   yield '"';
   for (let start = 0; start < text.length;) {
     // Keep a surrogate pair in one piece.
     const end = start + CHUNK_SIZE + Number((text.codePointAt(start + CHUNK_SIZE - 1) ?? 0) > 0xffff);
-    yield quote(text.slice(start, end), start === 0).slice(1, -1);
+    yield quote(text.slice(start, end)).slice(1, -1);
     start = end;
   }
   yield '"';

@@ -58,3 +58,10 @@ test('gives equal texts equal previews, and different texts different ones of bo
     { numRuns: 500, seed: 1 },
   );
 });
+
+test('an ellipsis saves at least a word', () => {
+  const texts = [1, 2].map(
+    (n) => `{"note":"${'x'.repeat(90)}","id":"ORD-${n}", "customerId":"C-${n}","end":"${'y'.repeat(40)}"}`,
+  );
+  expect(previewAmong(texts)[0]).toContain('"ORD-1", "customerId":"C-1"');
+});
