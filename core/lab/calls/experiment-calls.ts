@@ -40,16 +40,10 @@ export function createExperimentCalls(lab: Lab): NamespaceHandlers<'experiments'
       const task = new Task({ ...control, clock: lab.clock });
       const { notes, questions: kept = [], ...view } = await describeOriginal(lab, id, task);
       const source = await lab.getSource({ source: id });
-      const plan = await planRerun(
-        lab,
-        source,
-        { ...options, title: view.title, notes },
-        task,
-        control?.signal,
-      );
-      const found = await requireExperiment(source, task);
-      const rerun = { ...plan, origin: describeOrigin(plan, found, options) };
-      const questions = options.kill ? [] : carryQuestions(kept, found.experiment, options, plan);
+      const plan = await planRerun(lab, source, { ...options, title: view.title, notes }, task);
+      const { experiment } = await requireExperiment(source, task);
+      const rerun = { ...plan, origin: describeOrigin(plan, experiment, options) };
+      const questions = options.kill ? [] : carryQuestions(kept, experiment, options, plan);
       await restart(
         { ...lab.createClusterDirectory(), clients: [], notes: [], questions, view, rerun },
         discardsRun,

@@ -74,32 +74,28 @@ export async function planRerun(
   source: Source,
   { title, notes, firstStop, ...options }: RerunOptions & Pick<StoryText, 'title' | 'notes'>,
   task: Task,
-  signal?: AbortSignal,
 ): Promise<RerunPlan> {
   const question = await readQuestion(lab, source, options, task);
   const { experiment, lists, changes, unticked } = question;
   const simulate = requireNonNull(lab.simulate, 'a simulator');
   const { kill, choice } = options;
   if (kill && choice) {
-    const killed = await simulate({ experiment, lists, kill, choice }, { signal });
+    const killed = await simulate({ experiment, lists, kill, choice }, { signal: task.signal });
     if ('failure' in killed) throw labError('CANNOT_CONTINUE', killed.failure);
     const index = killed.experiment.steps.findLastIndex(({ call }) => call === 'producers.kill');
     return { ...killed, title, firstStop: index + 1, notes: [], isOriginal: false };
   }
   const { steps } = (await requireExperiment(source, task)).experiment;
   // The notes on the other parts stay with the original.
-  const [fromSeq = 0, lastSeq = 0] = options.topic
-    ? [experiment.steps[0]?.seq, experiment.steps.at(-1)?.seq]
-    : [];
-  const next = options.topic
-    ? steps.find(({ call, seq }) => call === 'sandbox.load' && seq > lastSeq)
-    : undefined;
+  const part = options.topic ? experiment.steps : [];
+  const [fromSeq, lastSeq] = [part[0]?.seq ?? 0, part.at(-1)?.seq ?? Infinity];
+  const next = steps.find(({ call, seq }) => call === 'sandbox.load' && seq > lastSeq);
   const stepNotes = notes.flatMap(
     (note) => toStepNote(note, experiment.steps, source, [fromSeq, next?.seq ?? Infinity]) ?? [],
   );
   if (!changes && unticked.length === 0)
     return { title, experiment, lists, firstStop, notes: stepNotes, isOriginal: true };
-  const answer = await simulate(question, { signal });
+  const answer = await simulate(question, { signal: task.signal });
   if ('failure' in answer) throw labError('CANNOT_CONTINUE', answer.failure);
   const { base, changed, slide } = answer;
   const recording = changed?.recording ?? base;
@@ -135,8 +131,7 @@ export function carryQuestions(
   { topic, unticked }: Pick<RerunOptions, 'topic' | 'unticked'>,
   plan: RerunPlan,
 ): readonly WhatIf[] {
-  const { steps = [] } =
-    (topic === undefined ? (original.base?.experiment ?? original) : findPart(original, topic)) ?? {};
+  const { steps = [] } = (topic ? findPart(original, topic) : (original.base?.experiment ?? original)) ?? {};
   const removed = unticked.flatMap((number) => steps[number - 1] ?? []);
   return questions
     .flatMap((question) => removeSteps(original, question, removed) ?? [])

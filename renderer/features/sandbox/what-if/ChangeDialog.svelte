@@ -16,7 +16,6 @@
   import Dialog from '../../../ui/overlays/Dialog.svelte';
   import { parseInteger } from '../parse-fields.ts';
   import ClientChanges from './ClientChanges.svelte';
-  import { ChangeForm } from './change-form.svelte.ts';
   import { useWhatIf } from './what-if-store.svelte.ts';
 
   const KINDS = ['setting', 'partitions', 'step'] as const;
@@ -39,7 +38,7 @@
   const whatIf = useWhatIf();
   const text = useText();
   const { t } = text;
-  const form = new ChangeForm();
+  let changes: WhatIf['settings'] = $state.raw([]);
   let kind: (typeof KINDS)[number] = $state('setting');
   let version: TransactionVersion = $state(original);
   let changedTopic = $state(topic);
@@ -55,14 +54,10 @@
       return count === null || count === was
         ? undefined
         : { topic: changedTopic, settings: [], partitions: { topic: changedTopic, count } };
-    const { settings } = clients.find(({ process }) => process === form.changes[0]?.process) ?? {};
+    const { settings } = clients.find(({ process }) => process === changes[0]?.process) ?? {};
     if (!settings && version === original) return undefined;
     const transactionVersion = version === original ? undefined : version;
-    return {
-      topic: settings?.consumer?.topic ?? settings?.topic ?? topic,
-      settings: form.changes,
-      transactionVersion,
-    };
+    return { topic: (settings?.consumer ?? settings)?.topic ?? topic, settings: changes, transactionVersion };
   });
   let rejected: WhatIf | undefined = $state.raw();
 
@@ -82,7 +77,7 @@
     />
     {#if kind === 'setting'}
       {#each clients as client (client.process)}
-        <ClientChanges {form} {client} />
+        <ClientChanges bind:all={changes} {client} />
       {/each}
       <div class="protocol">
         <b>{t('whatIf.protocol')}</b>

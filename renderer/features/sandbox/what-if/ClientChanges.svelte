@@ -1,23 +1,25 @@
 <script lang="ts">
-  import type { SettingChange } from '#core/lab-api/experiment/experiment.ts';
   /** A client of an experiment, with the control that changes its settings and the changes made so far. */
+  import type { SettingChange } from '#core/lab-api/experiment/experiment.ts';
   import {
     applyChanges,
     type ExperimentClient,
     toProperties,
   } from '#core/lab-api/experiment/experiment-clients.ts';
   import { classifyGuarantee } from '#core/lab-api/guarantee.ts';
+  import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import ProducerDialog from '../producer/ProducerDialog.svelte';
-  import type { ChangeForm } from './change-form.svelte.ts';
+  import { toForm, toSettings } from '../producer/producer-form.ts';
 
   const ISOLATION_LEVELS = ['read_committed', 'read_uncommitted'] as const;
 
-  const { form, client }: { readonly form: ChangeForm; readonly client: ExperimentClient } = $props();
+  let { all = $bindable(), client }: { all: readonly SettingChange[]; readonly client: ExperimentClient } =
+    $props();
   const { t } = useText();
-  const changes = $derived(form.listChanges(client.process));
+  const changes = $derived(all.filter(({ process }) => process === client.process));
   const settings = $derived(applyChanges(client.settings, client.process, changes));
   const { consumer, transactionalId } = $derived(settings);
   const name = $derived(t('story.subject', { role: consumer?.role ?? 'producer', client: client.process }));
@@ -27,7 +29,20 @@
   function undo(change: SettingChange): void {
     // The pressed button disappears.
     section.querySelector('button')?.focus();
-    form.undo(change);
+    all = all.filter((each) => each !== change);
+  }
+
+  /** The producer form spells out the default of `acks`, and a producer keeps its timeout without transactions. Neither is a change. */
+  const toComparable = (each: ProducerSettings): ReturnType<typeof toProperties> => ({
+    ...toProperties(toSettings(toForm(each, ''), each)),
+    'transaction.timeout.ms': String(each.transactionTimeoutMs),
+  });
+
+  function configure(edited: ProducerSettings): void {
+    const [before, after] = [toComparable(client.settings), toComparable(edited)];
+    const keys = Object.keys({ ...before, ...after }).filter((key) => before[key] !== after[key]);
+    const own = keys.map((key) => ({ process: client.process, key, value: after[key] ?? null }));
+    all = [...all.filter((change) => !changes.includes(change)), ...own];
   }
 </script>
 
@@ -44,7 +59,7 @@
       isMono
       options={ISOLATION_LEVELS.map((value) => ({ value, label: value }))}
       value={consumer.isolation}
-      onChange={(isolation) => form.configure(client, { ...settings, consumer: { ...consumer, isolation } })}
+      onChange={(isolation) => configure({ ...settings, consumer: { ...consumer, isolation } })}
     />
   {:else if transactionalId === null}
     <p>{t(`guarantee.${classifyGuarantee(settings)}`)}</p>
@@ -72,7 +87,7 @@
   <ProducerDialog
     {settings}
     processId={client.process}
-    onApply={(edited) => form.configure(client, edited)}
+    onApply={configure}
     onClose={() => (isConfiguring = false)}
   />
 {/if}
