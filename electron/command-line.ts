@@ -9,7 +9,7 @@ import packageJson from '../package.json' with { type: 'json' };
 export const EXIT_USAGE = 2;
 /** The commands of the command-line tool, which has the same name as the packaged executable. */
 const CLI_COMMAND =
-  /^(broker|lab|demo|compare|rerun|verify|inspect|dump|doctor|export|open|scenario|transactions|help)$/;
+  /^(broker|lab|demo|compare|rerun|what-if|verify|inspect|dump|doctor|export|open|scenario|transactions|help)$/;
 /** A word that may be a mistyped command, unlike `typo.fence` or `orders-0`. */
 const COMMAND_LIKE = /^[a-z]+$/i;
 /** The options of `fencepost lab` that have no effect on the desktop window. */

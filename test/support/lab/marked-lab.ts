@@ -59,10 +59,12 @@ export class MarkedLab {
   readonly actions: string[] = [];
   visit = 0;
   readonly #driver: ReplayLab;
+  readonly #keepsQuestions: boolean;
   readonly #random: SeededRandom;
   readonly #topics = new Map<string, MarkedTopic>();
 
-  constructor(driver: ReplayLab, seed: number) {
+  constructor(driver: ReplayLab, seed: number, keepsQuestions: boolean) {
+    this.#keepsQuestions = keepsQuestions;
     this.#driver = driver;
     this.#random = new SeededRandom(seed);
   }
@@ -226,7 +228,7 @@ export class MarkedLab {
     });
     await lab.think(400);
     for (const process of [id, consumer.id]) await lab.press('producers.kill', { process });
-    await this.#keepQuestion(topic, consumer.id);
+    if (this.#keepsQuestions) await this.#keepQuestion(topic, consumer.id);
   }
 
   /** Keeps the visit's one question, because each export has to answer it. */

@@ -37,7 +37,7 @@ describe('--help', () => {
     for (const command of ['broker', 'lab', 'demo', 'inspect']) expect(out).toContain(command);
     expect(out.match(/^ {2}fencepost /gm)).toHaveLength(3);
     // The desktop application has its own list of the commands, which it must not take for folders of the same name.
-    for (const [command] of out.matchAll(/(?<=^ {2})(?!fencepost)\w+/gm))
+    for (const [command] of out.matchAll(/(?<=^ {2})(?!fencepost)\w[\w-]*/gm))
       expect(findTerminalResponse([command], undefined)?.text).toContain(`"${command}" was not run`);
   });
 

@@ -15,6 +15,7 @@ import {
 } from '../../../../support/lab/marked-lab.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { sample } from '../../../../support/sample.ts';
 import { toNativePath } from '../../../../support/system/files.ts';
 
 const [FIRST_SEED, LAST_SEED = FIRST_SEED] = process.env['DELETION_SEEDS']?.split('-').map(Number) ?? [];
@@ -27,6 +28,8 @@ const SEEDS =
     ? Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index)
     : [5, 12, 13, 34];
 const ACTION_COUNT = 24;
+/** Every export simulates its kept question, which makes a seed several times as slow. */
+const ASKING_SEEDS = sample(SEEDS.toReversed(), { long: 1 });
 
 /** A source, and what it has of the model. */
 interface Origin {
@@ -138,25 +141,29 @@ async function expectExports(driver: ReplayLab, model: MarkedLab, origin: Origin
     }
 }
 
-test.each(SEEDS)('exports what is ticked and nothing that was deleted (seed %i)', async (seed) => {
-  const driver = new ReplayLab(await SimLab.start(seed % 3 === 0 ? 3 : 1));
-  const model = new MarkedLab(driver, seed);
-  while (model.actions.length < ACTION_COUNT || model.actions.at(-1)?.startsWith('restart'))
-    await model.act();
-  const { visit } = model;
-  await expectExports(driver, model, { name: 'the sandbox', place: 'sandbox', visit });
-  const story = await model.readText();
-  const whole = await driver.export({ story });
-  await expectExports(driver, model, {
-    name: 'a snapshot',
-    ...(await driver.open(whole)),
-    place: null,
-    visit,
-  });
+test.each(SEEDS)(
+  'exports what is ticked and nothing that was deleted (seed %i)',
+  async (seed) => {
+    const driver = new ReplayLab(await SimLab.start(seed % 3 === 0 ? 3 : 1));
+    const model = new MarkedLab(driver, seed, ASKING_SEEDS.includes(seed));
+    while (model.actions.length < ACTION_COUNT || model.actions.at(-1)?.startsWith('restart'))
+      await model.act();
+    const { visit } = model;
+    await expectExports(driver, model, { name: 'the sandbox', place: 'sandbox', visit });
+    const story = await model.readText();
+    const whole = await driver.export({ story });
+    await expectExports(driver, model, {
+      name: 'a snapshot',
+      ...(await driver.open(whole)),
+      place: null,
+      visit,
+    });
 
-  await model.restart();
-  await expectExports(driver, model, { name: 'the next launch', place: 'sandbox', visit: model.visit });
-  const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);
-  const saved = await driver.open(requireNonNull(lastVisit, 'a saved run').path);
-  await expectExports(driver, model, { name: 'the saved run', ...saved, place: null, visit });
-});
+    await model.restart();
+    await expectExports(driver, model, { name: 'the next launch', place: 'sandbox', visit: model.visit });
+    const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);
+    const saved = await driver.open(requireNonNull(lastVisit, 'a saved run').path);
+    await expectExports(driver, model, { name: 'the saved run', ...saved, place: null, visit });
+  },
+  600_000,
+);
