@@ -10,8 +10,8 @@ import { test } from './lab-fixture.ts';
 import { ChallengePage } from './pages/challenge-page.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
 
-/** Only a log snapshot has a replay. */
-const LAB_AREAS = AREAS.filter((area) => area !== 'replay');
+/** Only a log snapshot has these two tabs of Inspect. */
+const LAB_AREAS = AREAS.filter((area) => area !== 'replay' && area !== 'whatIf');
 
 /** Multi-word English messages that have no placeholders and differ from their Korean translation. */
 const ENGLISH = new Set(
