@@ -144,7 +144,13 @@ async function useOwnRecords({ page, guide, choose }: Part): Promise<void> {
   await main.getByText(guide.label('Add'), { exact: true }).first().click();
   await main.getByRole('button', { name: /x-1/ }).click();
   await guide.find('radio', 'List').click();
-  await page.locator('textarea').fill('{"orderId":"ORD-1001"}\n{"orderId":"ORD-1002"}');
+  const buffer = Buffer.from('key,value\nORD-1001,paid\nORD-1002,paid');
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('button', { name: choose('Open a file', '파일 열기') }).click(),
+  ]);
+  await chooser.setFiles({ name: 'orders.csv', mimeType: 'text/csv', buffer });
+  await expect(page.getByLabel(guide.label('Header row'))).toBeChecked();
   await expect(page.getByText(guide.label('Read as'), { exact: true })).toBeVisible();
   await guide.press('Send');
   await expect(page.getByRole('gridcell', { name: /(offset|오프셋) 0/ })).toHaveCount(1);
