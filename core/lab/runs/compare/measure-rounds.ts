@@ -25,7 +25,7 @@ export function countPlannedRuns({ values }: ComparePlan): number {
 }
 
 /**
- * Runs a warm-up and five rounds, and more rounds while the result is too noisy and the budget lasts. The order is reversed in
+ * Runs a warm-up and five rounds, and more while the setting's effect is unclear and the budget lasts. The order is reversed in
  * every other round, so that a drift in machine speed favours no value. The rows have no `configNotes`.
  * @throws {TaskCancelledError}
  */
@@ -51,7 +51,10 @@ export async function measureRounds(
   for (let rounds = ROUNDS.step; ; rounds += ROUNDS.step) {
     for (let round = rounds - ROUNDS.step + 1; round <= rounds; round++) await runRound(round, rounds);
     const rows = entries.map(({ runs }, index) => toRow(plan.values[index] ?? '', runs, setup));
-    const isNoisy = rankRows({ plan, rows }).some(({ missedPercent }) => missedPercent > MISSED_PERCENT_MAX);
+    const rankings = rankRows({ plan, rows });
+    // Codecs differ in size at once, and their similar times would always use up the budget.
+    if (rounds === ROUNDS.step && rankings[0]?.worst) return { rounds, rows };
+    const isNoisy = rankings.some(({ missedPercent }) => missedPercent > MISSED_PERCENT_MAX);
     const nextEndMs = ((clock.monotonicMs() - startedMs) * (rounds + ROUNDS.step)) / rounds;
     const isTimed = rows.some(({ latencyMs }) => latencyMs !== null);
     if (!isNoisy || !isTimed || nextEndMs > ROUNDS.budgetMs) return { rounds, rows };
