@@ -25,6 +25,8 @@ function expectToWork(fencepost: string): void {
   for (const codec of ['lz4', 'snappy', 'zstd']) expect(table).toContain(codec);
   const again = run(`${fencepost} rerun "${fixturePath('releases/0.10.0/snapshot.fence')}" --json`);
   expect(JSON.parse(again)).toMatchObject({ verdict: 'same' });
+  const kills = run(`${fencepost} what-if "${fixturePath('releases/0.10.0/snapshot.fence')}" --kill A`);
+  expect(kills).toContain('the transaction is all or nothing');
 }
 
 /** Sends a record in the window that the package in `modules` serves. */

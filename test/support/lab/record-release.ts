@@ -162,6 +162,7 @@ async function writePayments(): Promise<Pick<Written, 'records' | 'committedOffs
     topic: 'payments',
     transactionalId: 'checkout-1',
     config: { 'linger.ms': '7' },
+    resendsUnconfirmed: true,
   });
   const process = producer.id;
   for (const [key, value, status] of PAYMENTS) {
@@ -255,6 +256,7 @@ async function writeNotesAndExport(): Promise<Pick<Written, 'drafts' | 'text' | 
     title: 'Why billing lags: 열린 트랜잭션',
     description: 'p-1004 is never committed.',
     notes: [onStep, onRecord],
+    questions: [{ topic: 'payments', settings: [], kill: { process: 'A', transaction: 0 } }],
   };
   const edited = { editedAtMs: Date.now(), isExported: false };
   const drafts = [
@@ -269,6 +271,7 @@ async function writeNotesAndExport(): Promise<Pick<Written, 'drafts' | 'text' | 
     toMs: null,
     scenario: null,
     path: `${output}/snapshot.fence`,
+    unsentRecords: 'final',
     story: { ...text, subject: 'sandbox' },
   });
   const view = await client.call('experiments.read', {});
