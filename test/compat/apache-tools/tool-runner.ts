@@ -25,7 +25,7 @@ export class ToolRunner {
   /** Starts the JVM and waits until it is ready. */
   static async start(): Promise<ToolRunner> {
     const runner = new ToolRunner();
-    await runner.#readLine();
+    if ((await runner.#readLine()) !== 'ready') throw new Error(`${SOURCE} did not start with Kafka's jars.`);
     return runner;
   }
 
