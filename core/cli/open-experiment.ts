@@ -4,7 +4,16 @@ import { readArchiveText } from '#core/lab/calls/snapshot-calls.ts';
 import { readExperiment } from '#core/lab/commands/plan-rerun.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { describeMissing } from '#core/lab-api/texts/experiment/describe-steps.ts';
-import { CommandError, resolvePath } from './command.ts';
+import { CommandError, EXIT_INTERRUPTED, resolvePath } from './command.ts';
+import { withTemporaryLab } from './temporary-lab.ts';
+
+/** Like `withTemporaryLab`, but reports any error after an interruption as that. */
+export const withExperimentLab: typeof withTemporaryLab = (action) =>
+  withTemporaryLab((running, signal) =>
+    action(running, signal).catch((error: unknown) => {
+      throw signal.aborted ? new CommandError('interrupted', EXIT_INTERRUPTED) : error;
+    }),
+  );
 
 /** Opens a log snapshot in a lab, and reads its experiment and its author's text. @throws {CommandError} If it has no experiment. */
 export async function openExperiment(lab: Lab, file: string, signal: AbortSignal) {

@@ -20,18 +20,9 @@ import {
 } from '#core/lab-api/texts/experiment/describe-steps.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
-import {
-  CommandError,
-  EXIT_FAILED,
-  EXIT_INCOMPLETE,
-  EXIT_INTERRUPTED,
-  EXIT_OK,
-  printLine,
-  UsageError,
-} from './command.ts';
+import { CommandError, EXIT_FAILED, EXIT_INCOMPLETE, EXIT_OK, printLine, UsageError } from './command.ts';
 import { checkRunOutput, formatExportedFile, type RunOutput, rejectUnticked } from './export-with-lab.ts';
-import { openExperiment } from './open-experiment.ts';
-import { withTemporaryLab } from './temporary-lab.ts';
+import { openExperiment, withExperimentLab } from './open-experiment.ts';
 
 /** Options of `fencepost rerun`. */
 export interface RerunArguments {
@@ -64,45 +55,40 @@ export function runRerun(file: string, args: RerunArguments): Promise<number> {
   };
   const output = args.out === undefined ? undefined : checkRunOutput(args.out, args.force);
   const print = (line: string) => (args.json ? undefined : printLine(escapeUnprintable(line)));
-  return withTemporaryLab(async (running, signal) => {
-    try {
-      const { source, title, changes, question, stored, isReplaced } = await open(
-        running.lab,
-        file,
-        given,
-        signal,
+  return withExperimentLab(async (running, signal) => {
+    const { source, title, changes, question, stored, isReplaced } = await open(
+      running.lab,
+      file,
+      given,
+      signal,
+    );
+    if (output) await rejectUnticked(running.lab, source, 'export the run without it first');
+    if (title) print(title);
+    for (const omission of question.experiment.omissions) print(`Note: ${describeOmission(omission, 'en')}`);
+    if (isReplaced) print('Note: These changes replace the ones with which the run was saved.');
+    const simulate = requireNonNull(running.lab.simulate, 'a simulator');
+    const { verdict, played, ...own } = conclude(await simulate(question, { signal }));
+    const comparison = stored ? conclude(await simulate(stored, { signal })).sentences : [];
+    const sentences = [
+      ...own.sentences,
+      ...(stored ? ['This run was saved from a comparison.'] : []),
+      ...comparison,
+    ];
+    for (const line of [...played.flatMap((step) => formatStep(step, verdict)), '', ...sentences])
+      print(line);
+    if (args.json)
+      printLine(
+        JSON.stringify({
+          verdict,
+          conclusion: sentences.join(' '),
+          ...toReport(question, played, verdict),
+        }),
       );
-      if (output) await rejectUnticked(running.lab, source, 'export the run without it first');
-      if (title) print(title);
-      for (const omission of question.experiment.omissions)
-        print(`Note: ${describeOmission(omission, 'en')}`);
-      if (isReplaced) print('Note: These changes replace the ones with which the run was saved.');
-      const simulate = requireNonNull(running.lab.simulate, 'a simulator');
-      const { verdict, played, ...own } = conclude(await simulate(question, { signal }));
-      const comparison = stored ? conclude(await simulate(stored, { signal })).sentences : [];
-      const sentences = [
-        ...own.sentences,
-        ...(stored ? ['This run was saved from a comparison.'] : []),
-        ...comparison,
-      ];
-      for (const line of [...played.flatMap((step) => formatStep(step, verdict)), '', ...sentences])
-        print(line);
-      if (args.json)
-        printLine(
-          JSON.stringify({
-            verdict,
-            conclusion: sentences.join(' '),
-            ...toReport(question, played, verdict),
-          }),
-        );
-      if (output && verdict !== 'incomplete') {
-        const saved = await save(running, { ...changes, source }, output, signal);
-        if (!args.json) printLine(`\n${saved}`);
-      }
-      return EXIT_STATUSES[verdict];
-    } catch (error) {
-      throw signal.aborted ? new CommandError('interrupted', EXIT_INTERRUPTED) : error;
+    if (output && verdict !== 'incomplete') {
+      const saved = await save(running, { ...changes, source }, output, signal);
+      if (!args.json) printLine(`\n${saved}`);
     }
+    return EXIT_STATUSES[verdict];
   });
 }
 

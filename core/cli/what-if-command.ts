@@ -5,16 +5,8 @@ import { answerWhatIf, type WhatIfAnswer } from '#core/lab/result/ask.ts';
 import { nameMoment } from '#core/lab/result/kill-table.ts';
 import type { AnswerView } from '#core/lab-api/experiment/experiment-contract.ts';
 import type { TitledQuestion } from '#core/lab-api/experiment/what-if.ts';
-import {
-  CommandError,
-  EXIT_INCOMPLETE,
-  EXIT_INTERRUPTED,
-  EXIT_OK,
-  printLine,
-  UsageError,
-} from './command.ts';
-import { openExperiment } from './open-experiment.ts';
-import { withTemporaryLab } from './temporary-lab.ts';
+import { EXIT_INCOMPLETE, EXIT_OK, printLine, UsageError } from './command.ts';
+import { openExperiment, withExperimentLab } from './open-experiment.ts';
 
 /** Options of `fencepost what-if`. */
 export interface WhatIfArguments {
@@ -27,36 +19,31 @@ const print = (line: string) => printLine(escapeUnprintable(line));
 
 /** Answers the offered and the kept questions, and returns the exit status. */
 export function runWhatIf(file: string, { kill, json }: WhatIfArguments): Promise<number> {
-  return withTemporaryLab(async ({ lab }, signal) => {
-    try {
-      const { task, opened, found, text } = await openExperiment(lab, file, signal);
-      const list = (topic?: string) =>
-        listQuestions(lab, opened, { topic, asked: text.questions ?? [] }, task);
-      const last = await list();
-      const topics = 'topics' in last ? last.topics : [];
-      const all: TitledQuestion[] = [];
-      for (const topic of topics) {
-        const part = await list(topic);
-        if ('questions' in part) all.push(...part.questions);
-      }
-      const answers: (TitledQuestion & WhatIfAnswer)[] = [];
-      for (const asked of kill === undefined ? all : [findKill(all, kill)]) {
-        const answer = await answerWhatIf(lab, found, asked.question, { signal });
-        answers.push({ ...asked, ...answer });
-        if (json) continue;
-        if (answers.length > 1) printLine('');
-        print(`${formatTitle(asked)}${topics.length > 1 ? ` (${asked.question.topic})` : ''}`);
-        for (const line of [...listSentences(answer.view), ...(kill ? formatTable(answer.view) : [])])
-          print(line && `  ${line}`);
-      }
-      if (json)
-        printLine(
-          JSON.stringify(kill === undefined ? toQuestions(answers) : toMoments(answers[0] as WhatIfAnswer)),
-        );
-      return answers.some(({ verdict }) => verdict === 'incomplete') ? EXIT_INCOMPLETE : EXIT_OK;
-    } catch (error) {
-      throw signal.aborted ? new CommandError('interrupted', EXIT_INTERRUPTED) : error;
+  return withExperimentLab(async ({ lab }, signal) => {
+    const { task, opened, found, text } = await openExperiment(lab, file, signal);
+    const list = (topic?: string) => listQuestions(lab, opened, { topic, asked: text.questions ?? [] }, task);
+    const last = await list();
+    const topics = 'topics' in last ? last.topics : [];
+    const all: TitledQuestion[] = [];
+    for (const topic of topics) {
+      const part = await list(topic);
+      if ('questions' in part) all.push(...part.questions);
     }
+    const answers: (TitledQuestion & WhatIfAnswer)[] = [];
+    for (const asked of kill === undefined ? all : [findKill(all, kill)]) {
+      const answer = await answerWhatIf(lab, found, asked.question, { signal });
+      answers.push({ ...asked, ...answer });
+      if (json) continue;
+      if (answers.length > 1) printLine('');
+      print(`${formatTitle(asked)}${topics.length > 1 ? ` (${asked.question.topic})` : ''}`);
+      for (const line of [...listSentences(answer.view), ...(kill ? formatTable(answer.view) : [])])
+        print(line && `  ${line}`);
+    }
+    if (json)
+      printLine(
+        JSON.stringify(kill === undefined ? toQuestions(answers) : toMoments(answers[0] as WhatIfAnswer)),
+      );
+    return answers.some(({ verdict }) => verdict === 'incomplete') ? EXIT_INCOMPLETE : EXIT_OK;
   });
 }
 

@@ -145,7 +145,7 @@ export interface LabOptions {
   readonly keepsSandbox?: boolean;
   /** The fault searches of the Verify area. The host closes it. */
   readonly searches?: SearchService;
-  /** Without it, an experiment can only be run again unchanged. */
+  /** Run again and What if need it. */
   readonly simulate?: Simulator;
   /** Runs long scans. If omitted, they run on this thread and yield periodically. */
   readonly scanWorker?: ScanWorker;

@@ -6,8 +6,7 @@ export const uiEn = {
   'word.omitted': '+ {count, number} {side, select, earlier {earlier} later {later} other {more}}',
   'word.omitted.atLeast':
     '+ at least {count, number} {side, select, earlier {earlier} later {later} other {more}}',
-  'word.omitted.producers':
-    '+ {count, number} {side, select, earlier {earlier} other {more}} {count, plural, one {producer} other {producers}}',
+  'word.omitted.producers': '+ {count, number} more {count, plural, one {producer} other {producers}}',
   'word.omitted.clients':
     '+ {count, number} {side, select, earlier {earlier} other {more}} {count, plural, one {client} other {clients}}',
   'word.omitted.groups':

@@ -8,7 +8,7 @@ export const uiKo: Record<keyof typeof uiEn, string> = {
   'word.omitted': '+ {side, select, earlier {이전} later {이후} other {그 외}} {count, number}개',
   'word.omitted.atLeast':
     '+ {side, select, earlier {이전} later {이후} other {그 외}} {count, number}개 이상',
-  'word.omitted.producers': '+ {side, select, earlier {이전} other {그 외}} 프로듀서 {count, number}개',
+  'word.omitted.producers': '+ 그 외 프로듀서 {count, number}개',
   'word.omitted.clients': '+ {side, select, earlier {이전} other {그 외}} 클라이언트 {count, number}개',
   'word.omitted.groups': '+ {side, select, earlier {이전} other {그 외}} 컨슈머 그룹 {count, number}개',
   'word.omitted.offsets':

@@ -105,7 +105,7 @@ for (const { id } of RECIPES)
     await choose();
     const first = await follow();
     // That recipe offers the other transaction version in the place of Again.
-    await (id === 'lateEndTxn' ? choose() : ui.button('Repeat the recipe').click());
+    await (id === 'lateEndTxn' ? choose() : ui.button('Redo recipe').click());
     expect(await follow()).toEqual(first);
 
     await recipe.choose('Deliver a late write');

@@ -90,7 +90,7 @@ test('performs one step for a double or held press, none when rewound, and repor
   await expect(page.locator('button.primary')).toHaveText([/Deliver next/]);
   await ui.button('Stop broker').click();
   await expect(ui.button('Start broker')).toBeEnabled();
-  await ui.button('Repeat the recipe').click();
+  await ui.button('Redo recipe').click();
   await recipe.press('Send from A');
 });
 

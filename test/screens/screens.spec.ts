@@ -134,7 +134,7 @@ async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> 
   await guide.find('tab', 'Batches').click();
   await expect(guide.find('button', 'Change settings')).toBeEnabled();
   await (await startRecipe(page, guide, 'Fence a zombie')).finish();
-  for (const label of ['Try a change', 'Export this run', 'Repeat the recipe'])
+  for (const label of ['Try a change', 'Export this run', 'Redo recipe'])
     await expect(guide.find('button', label)).toBeEnabled();
 }
 

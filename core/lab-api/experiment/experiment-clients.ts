@@ -1,4 +1,4 @@
-/** The clients of an experiment, and the settings of theirs that the user can change before running it again. */
+/** The clients of an experiment, and the settings of theirs that a question can change. */
 import { toConsumerProcess } from '../consumer-process.ts';
 import type { ListSetting } from '../records/list-setting.ts';
 import type { ProducerSettings } from '../views/lab-views.ts';

@@ -10,7 +10,6 @@ import {
   EXPERIMENT_LIMITS,
   type ExperimentStep,
   type ExperimentView,
-  type Omission,
   type Outcome,
   type SettingChange,
   type StepRef,
@@ -75,7 +74,6 @@ export type ChangeList = {
 export type RerunView = {
   /** The original's title, which may be empty. */
   readonly title: string;
-  readonly omissions: readonly Omission[];
   readonly stepCount: number;
   /** The number of other commands that the user has given. */
   readonly addedCount: number;

@@ -80,7 +80,6 @@ export class Player implements Rerun {
   describe(): RerunView {
     return {
       title: this.plan.title,
-      omissions: this.plan.experiment.omissions,
       stepCount: this.#steps.length,
       addedCount: this.#addedCount,
       played: [...this.#checker.played],

@@ -64,8 +64,8 @@ fencepost broker --data "$LOGS_COPY" --port 0 --adopt
 `;
 
 const RERUN_NOTE = `
-\`fencepost rerun FILE.fence\` repeats the author's steps in a temporary lab, and reports where the outcomes differ. In the window, select
-Run again.
+\`fencepost rerun FILE.fence\` simulates the author's steps, and reports where the outcomes differ. In the window, select
+Run again or What if.
 `;
 
 const PREPARED_ROWS_MAX = 100;

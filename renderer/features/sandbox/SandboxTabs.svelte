@@ -189,5 +189,13 @@
     .body {
       flex-direction: column-reverse;
     }
+    /* The bar keeps one row in half of a laptop's screen. */
+    .views > .bar {
+      gap: 4px 2px;
+      padding-inline: 4px;
+    }
+    .bar :global([role="tab"]) {
+      padding-inline: 5px;
+    }
   }
 </style>

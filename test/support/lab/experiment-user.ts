@@ -177,7 +177,8 @@ export async function startRerun(original: SimLab, { source, ...options }: Optio
       await sim.settle(player.next(next.number));
     }
     const view = player.describe();
-    return { ...view, text, verdict: view.end?.isAsExpected ? verdict : 'deviated' };
+    const { omissions } = plan.experiment;
+    return { ...view, omissions, text, verdict: view.end?.isAsExpected ? verdict : 'deviated' };
   };
   return { sim, player, play };
 }

@@ -32,7 +32,7 @@ const en = {
   'producers.send': '{process} sends{count, plural, =0 {} other { {records}}}',
   'producers.sendTombstone': '{process} sends a tombstone',
   'producers.flush': '{process} flushes',
-  'producers.rewindList': "Start {process}'s list again from the top",
+  'producers.rewindList': "Rewind {process}'s list",
   'producers.startAuto': 'Turn on auto-send for {process}',
   'producers.stopAuto': 'Turn off auto-send for {process}',
   'producers.killInTransaction': 'Kill {process} before its next commit',

@@ -40,7 +40,7 @@ export const recipesEn = {
   'recipe.rewound': 'This is an earlier moment. The recipe continues in the present.',
   'recipe.showMarker': 'Show the marker',
   'recipe.export': 'Export this run',
-  'recipe.again': 'Repeat the recipe',
+  'recipe.again': 'Redo recipe',
   'recipe.reached': 'Reached',
   'recipe.missed': 'Missed:',
 

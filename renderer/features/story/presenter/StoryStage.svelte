@@ -40,7 +40,7 @@
   const isSandbox = $derived(labWindow.presented === 'sandbox');
   const isPresent = $derived(isSandbox && !labWindow.cursor.isPast && whatIf.slideIndex === null);
   const hasBar = $derived(isSandbox && next.hasBar && whatIf.slideIndex === null);
-  /** The story's last step has both results of an experiment. */
+  /** The story's last step is the result of an experiment. */
   const isResult = $derived(isPresent && rerun.isResultShown && shown?.step.figure.results !== undefined);
   /** A figure without controls is enlarged further, and a recipe or an experiment needs none. */
   let showsControls = $derived(!(isSandbox && next.hasBar));
