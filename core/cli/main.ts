@@ -197,6 +197,7 @@ function addRerun(fencepost: Command): void {
     )
     .addOption(createTransactionVersionOption(['0', '1', '2']))
     .option('--out <file>', 'save the new run as a log snapshot (.fence) or a replay page (.html)')
+    .option('--include-unsent-records', 'with --out, also save the records that were never sent', false)
     .option('--force', 'replace the output file if it exists', false)
     .option('--json', 'print one JSON object instead of text', false)
     .addHelpText(
@@ -461,6 +462,7 @@ function flushAndExit(status: number): void {
 
 /** Returns the exit status of a command that ends early. For `rerun`, 0 and 1 are verdicts, which such an end must not claim. */
 function toErrorStatus(status: number): number {
+  if (commandName === 'what-if' && status === EXIT_FAILED) return EXIT_INCOMPLETE;
   return commandName === 'rerun' && status <= EXIT_FAILED ? EXIT_INCOMPLETE : status;
 }
 

@@ -19,7 +19,7 @@ import {
   describeStep,
 } from '#core/lab-api/texts/experiment/describe-steps.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
+import { FULL_SELECTION, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { CommandError, EXIT_FAILED, EXIT_INCOMPLETE, EXIT_OK, printLine, UsageError } from './command.ts';
 import { checkRunOutput, formatExportedFile, type RunOutput, rejectUnticked } from './export-with-lab.ts';
 import { openExperiment, withExperimentLab } from './open-experiment.ts';
@@ -30,6 +30,7 @@ export interface RerunArguments {
   readonly transactionVersion?: string;
   /** The `.fence` or `.html` file in which to save the new run. */
   readonly out?: string;
+  readonly includeUnsentRecords: boolean;
   /** Replace an existing output file. */
   readonly force: boolean;
   readonly json: boolean;
@@ -85,7 +86,8 @@ export function runRerun(file: string, args: RerunArguments): Promise<number> {
         }),
       );
     if (output && verdict !== 'incomplete') {
-      const saved = await save(running, { ...changes, source }, output, signal);
+      const unsentRecords = args.includeUnsentRecords ? 'final' : undefined;
+      const saved = await save(running, { ...changes, source }, { ...output, unsentRecords }, signal);
       if (!args.json) printLine(`\n${saved}`);
     }
     return EXIT_STATUSES[verdict];
@@ -179,7 +181,7 @@ function toReport({ changes, experiment }: Question, played: readonly PlayedStep
 async function save(
   running: RunningLab,
   options: Changes & { readonly source: string },
-  { out, ...file }: RunOutput,
+  { out, ...file }: RunOutput & Pick<SnapshotSelection, 'unsentRecords'>,
   signal: AbortSignal,
 ): Promise<string> {
   const start = { ...options, unticked: [], firstStop: EXPERIMENT_LIMITS.steps + 1, discardsRun: true };

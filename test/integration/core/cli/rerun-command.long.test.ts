@@ -1,4 +1,5 @@
 /** The recipes are recorded on simulated time, and `fencepost rerun` answers in its child process. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -12,6 +13,7 @@ import { A, startShop } from '../../../support/lab/shop-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
 import { RecipeUser } from '../../../support/recipes/recipe-user.ts';
 import { sample } from '../../../support/sample.ts';
+import { readEntries } from '../../../support/snapshot/edit-archive.ts';
 import { CLI_PATH, runCli } from '../../../support/system/cli.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
@@ -139,6 +141,16 @@ it('ends with one line and never with a verdict if it cannot run', async () => {
       out: '',
       err: expect.stringMatching(new RegExp(`^rerun: .*${text}.*\n$`)),
     });
+});
+
+it('keeps the unsent records of an exercise on request', async () => {
+  const lab = await startShop();
+  await lab.press('producers.send', A);
+  const driver = new ReplayLab(lab.sim);
+  const [file, saved] = [await driver.export({ unsentRecords: 'final' }), join(driver.folder, 'again.fence')];
+  const { status, err } = await runCli('rerun', file, '--out', saved, '--include-unsent-records');
+  expect([status, err]).toEqual([0, '']);
+  expect([...(await readEntries(saved)).values()].join()).toContain('ORD-1020');
 });
 
 it("prints the file's text without escapes, and leaves no files after Ctrl+C", async (context) => {

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { A, startShop } from '../../../support/lab/shop-lab.ts';
 import { runCli } from '../../../support/system/cli.ts';
+import { fixturePath } from '../../../support/system/files.ts';
 
 async function exportSend(): Promise<string> {
   const lab = await startShop({ transactionalId: null });
@@ -36,4 +37,9 @@ it('prints the kill table, and rejects a letter that is not a producer’s', asy
   });
   const { status, err } = await runCli('what-if', file, '--kill', 'B');
   expect([status, err]).toEqual([2, expect.stringContaining('The experiment has: A')]);
+});
+
+it('exits with 3 for a file without an experiment', async () => {
+  const { status, err } = await runCli('what-if', fixturePath('releases/0.9.0/snapshot.fence'));
+  expect([status, err]).toEqual([3, expect.stringMatching(/^what-if: /)]);
 });
