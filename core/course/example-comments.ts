@@ -146,8 +146,8 @@ export const COMMENTS_KO: { readonly [comment: string]: string } = {
     '그대로 복사하면 역시 너무 클 수 있으므로 주문의 위치와 앞부분만 남깁니다.',
   'A rejected invoice fails other sends too. One transaction per order shows which it was.':
     '청구서 하나가 거부되면 다른 전송도 함께 실패합니다. 주문마다 트랜잭션을 따로 열어 원인을 가려냅니다.',
-  'If a send fails during sendOffsetsToTransaction(), the next transaction can commit those offsets.':
-    'sendOffsetsToTransaction() 도중에 전송이 실패하면 그 오프셋이 다음 트랜잭션에서 커밋될 수 있습니다.',
+  'Before 4.4, if a send fails during sendOffsetsToTransaction(), a later commit can include its offsets.':
+    '4.4 이전에는 sendOffsetsToTransaction() 도중에 전송이 실패하면 그 오프셋이 다음 트랜잭션에서 커밋될 수 있습니다.',
   'the caller rewinds and retries': '호출한 쪽에서 되감고 재시도',
   'After a failed send, the transaction can only abort. The retry writes the dead letter.':
     '전송이 실패한 트랜잭션은 중단할 수밖에 없습니다. 데드 레터는 재시도할 때 보냅니다.',

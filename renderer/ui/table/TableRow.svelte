@@ -21,6 +21,7 @@
     $props();
 </script>
 
+<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a selectable row is in a grid) -->
 <tr
   class={{ selected: isSelected, linked: isLinked && !isSelected, live: onSelect }}
   aria-rowindex={rowIndex}

@@ -176,7 +176,8 @@ const CHECKS: readonly StarterCheck[] = [
     covers: ['batch-bytes'],
     without: [
       '"delivery.timeout.ms", 120000',
-      '"request.timeout.ms", 2000); props.put("delivery.timeout.ms", 2005',
+      // A client that has discarded its metadata would wait in send(), before the timeout starts.
+      '"metadata.recovery.strategy", "none"); props.put("request.timeout.ms", 2000); props.put("delivery.timeout.ms", 2005',
     ],
     harm: 'lost',
     paste: ['batch-bytes'],

@@ -22,8 +22,8 @@ interface Fault<E extends Example = Example> {
 interface Safeguard<E extends Example> extends Pick<AdviceCheck, 'name' | 'covers' | 'harm'> {
   /** Removes the advice. */
   readonly without: readonly Edit[];
-  /** An earlier version on which its absence does harm. */
-  readonly springBoot?: string;
+  /** An earlier version of Spring Boot or kafka-clients on which its absence does harm. */
+  readonly version?: string;
   readonly fault: Fault<E>;
 }
 
@@ -406,6 +406,7 @@ const JAVA_PROCESSOR: readonly Safeguard<Example>[] = [
     covers: ['exactly-once', 'verify.fix.noRewind', 'verify.fix.offsetsOutside'],
     harm: 'lost',
     without: [removeLine('flush(')],
+    version: '4.3.1',
     fault: lateRejection,
   },
   {
@@ -601,7 +602,7 @@ const SPRING_OUTBOX: readonly Safeguard<Shop>[] = [
     without: [removeLine('@ExceptionHandler')],
     fault: closedDatabase,
     // Version 4.2 responds with 500, but logs nothing.
-    springBoot: '4.0.10',
+    version: '4.0.10',
   },
   {
     name: 'rejected rows',
@@ -631,12 +632,12 @@ function toChecks<E extends Example>(
   Runner: new (trial: Trial, command: readonly string[]) => E,
   safeguards: readonly Safeguard<E>[],
 ): AdviceCheck[] {
-  return safeguards.map(({ name, without, fault, springBoot, ...check }) => ({
+  return safeguards.map(({ name, without, fault, version, ...check }) => ({
     ...check,
     name: `${project}: ${name}`,
     async run(trial) {
       const edits = [...(fault.edits ?? []), ...(trial.isAdvised ? [] : without)];
-      const example = new Runner(trial, await compileExample(trial, project, edits, springBoot));
+      const example = new Runner(trial, await compileExample(trial, project, edits, version));
       for (const topic of ['orders', 'invoices', 'orders-dlt'])
         await trial.createTopic(
           example.name(topic),

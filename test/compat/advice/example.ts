@@ -27,22 +27,22 @@ const LAST_ORDER = 'last-';
 const run = promisify(execFile);
 const dependencies = new Map<string, Promise<string>>();
 
-/** Returns the directory with the jars that a project's pom.xml names, optionally with another version of Spring Boot. */
+/** Returns the directory with the jars that a project's pom.xml names, optionally with another version of Spring Boot or kafka-clients. */
 export function fetchDependencies(
   project: ExampleFile['project'],
   parent: string,
-  springBoot?: string,
+  version?: string,
 ): Promise<string> {
   const cwd = join(parent, 'dependencies');
   const pom = join(cwd, 'pom.xml');
-  const key = `${project} ${springBoot}`;
+  const key = `${project} ${version}`;
   const jars =
     dependencies.get(key) ??
     cp(join('docs/examples', project, 'pom.xml'), pom)
       .then(() =>
         editFiles(
           [pom],
-          springBoot ? [[/(?<=starter-parent<\/artifactId>\s*<version>)[^<]+/, springBoot]] : [],
+          version ? [[/(?<=(?:starter-parent|kafka-clients)<\/artifactId>\s*<version>)[^<]+/, version]] : [],
         ),
       )
       .then(() => run('mvn', ['-q', '-B', 'dependency:copy-dependencies', '-DoutputDirectory=jars'], { cwd }))
@@ -67,7 +67,7 @@ export async function compileExample(
   trial: Trial,
   project: ExampleProject,
   edits: readonly Edit[],
-  springBoot?: string,
+  version?: string,
 ): Promise<string[]> {
   const root = join(trial.directory, 'main');
   await cp(join('docs/examples', project, 'src/main'), root, { recursive: true });
@@ -80,7 +80,7 @@ export async function compileExample(
       : ['spring.kafka.consumer.', `$&properties.session.timeout.ms=${SESSION_TIMEOUT_MS}\n$&`];
   const names: Edit = [/(?<=["=])(orders|invoices|billing)/g, `${trial.id}-$1`];
   await editFiles(paths, [...edits, session, names]);
-  const jars = await fetchDependencies(project, trial.directory, springBoot);
+  const jars = await fetchDependencies(project, trial.directory, version);
   const classPath = await trial.compile(
     jars,
     paths.filter((path) => path.endsWith('.java')),

@@ -17,6 +17,7 @@
   const { row, cause, columnCount, rowIndex, hasCursor, onSelect, onOpen }: Props = $props();
 </script>
 
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (its grid handles the keys) -->
 <tr aria-rowindex={rowIndex} tabindex={hasCursor ? 0 : -1} onclick={onSelect} ondblclick={onOpen}>
   <td colspan={columnCount}>
     <div>

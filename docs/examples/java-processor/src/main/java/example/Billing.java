@@ -82,7 +82,7 @@ public class Billing {
         if (error != null && Invoices.findRejection(failure.get()) == null) failure.set(error);
       });
     }
-    // If a send fails during sendOffsetsToTransaction(), the next transaction can commit those offsets.
+    // Before 4.4, if a send fails during sendOffsetsToTransaction(), a later commit can include its offsets.
     producer.flush();
     if (failure.get() != null) throw new KafkaException(failure.get());
   }
