@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { RunMetrics } from '#core/lab/runs/benchmarks/benchmark-results.ts';
 import type { Variant } from '#core/lab/runs/benchmarks/run-benchmark.ts';
 import { measureRounds } from '#core/lab/runs/compare/measure-rounds.ts';
 import type { CompareView } from '#core/lab-api/compare/compare-contract.ts';
@@ -19,7 +18,7 @@ async function countRounds(setting: string, sizes: readonly number[]): Promise<n
       const rates = { p50Ms, recordsPerSecond: RECORDS / p50Ms, recordsPerBatch: 100, compressionRatio: 1 };
       return { ...counts, ...rates, bytesOnDisk, recordsByPartition: [RECORDS], errors: [] as string[] };
     };
-    return { measure: measure as () => Promise<Partial<RunMetrics>> } as Variant;
+    return { measure } as unknown as Variant;
   });
   const plan = { setting, values: ['a', 'b'], partitions: 1, rate: 0 };
   const workload = { records: RECORDS, bytes: 300 * RECORDS } as CompareView['workload'];
