@@ -23,6 +23,14 @@ async function launchIdleApplication({ onTestFinished }: TestContext) {
   });
 }
 
+/** Other programs still run, because an application can exit at any time, and its host then calls `ps`. */
+function failTaskkill(): void {
+  const { spawnSync } = childProcess;
+  stubBuiltin(childProcess, 'spawnSync').mockImplementation((...args: Parameters<typeof spawnSync>) =>
+    args[0] === 'taskkill' ? { status: 1 } : spawnSync(...args),
+  );
+}
+
 /** Starts a search whose process never exits. */
 async function startStuckSearch(signal: AbortSignal) {
   const child = Object.assign(new EventEmitter(), { send: vi.fn(), kill: vi.fn() });
@@ -36,14 +44,14 @@ async function startStuckSearch(signal: AbortSignal) {
 test('kills an application on Windows if taskkill fails', async (context) => {
   const application = await launchIdleApplication(context);
   stubPlatform('win32');
-  stubBuiltin(childProcess, 'spawnSync').mockReturnValue({ status: 1 });
+  failTaskkill();
   application.signal('SIGKILL');
   await expect(application.exited).resolves.toBeDefined();
 });
 
 test('reports an application that cannot be killed', async (context) => {
   const application = await launchIdleApplication(context);
-  stubBuiltin(childProcess, 'spawnSync').mockReturnValue({ status: 1 });
+  failTaskkill();
   vi.spyOn(process, 'kill').mockImplementation(() => {
     throw new Error('EPERM');
   });
