@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { formatResultText } from '#core/lab/result/result-text.ts';
+import { OMISSIONS } from '#core/lab-api/experiment/experiment.ts';
 import { describeMissing } from '#core/lab-api/texts/experiment/describe-steps.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { type LabFixture, test } from './lab-fixture.ts';
@@ -142,8 +143,8 @@ test('names what it does not repeat, and runs the rest', async ({ page, lab }) =
   await new WhatIfPage(page).play(/TV1/);
   const view = await playToEnd(page, lab);
   const slide = JSON.stringify((await lab.call('story.read', { subject: 'sandbox' }))?.steps.at(-1));
-  for (const omission of ['autoSend', 'earlierData', 'external'] as const)
-    expect(slide).toContain(formatResultText('en', `omission.${omission}`));
+  const named = OMISSIONS.filter((each) => slide.includes(formatResultText('en', `omission.${each}`)));
+  expect(named.toSorted()).toEqual(['autoSend', 'earlierData', 'external']);
   expect(view?.end?.headline.en).toBe('With TV1, the result is the same.');
   await expect(page.getByRole('gridcell', { name: /COMMIT/ }).first()).toBeVisible();
 });
