@@ -63,6 +63,8 @@ test('saves and copies diagrams as they are on screen, with the parts that are s
   const form = await ui.openClientDialog('consumer');
   await form.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(diagram.getByText(/: committed offset 60/)).toBeVisible();
+  // The card's last change: it gives its reason only after the consumer has been idle for a while.
+  await expect(diagram.getByText('Nothing is left to fetch')).toBeVisible();
   await ui.selectClient('A');
 
   // A diagram that starts between two pixels is rounded differently from its image.
