@@ -1,14 +1,12 @@
 import { type SavedRunKind, SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
 import { type RunText, readRunText } from '../notes/drafts.ts';
-import type { Demo } from '../runs/demo/demo.ts';
-import type { LabContext } from '../runs/lab-context.ts';
 import type { SnapshotPlatform } from '../sources/capture/export-source.ts';
 import type { RunFiles } from './run-files.ts';
-import { readRunVersion } from './run-version.ts';
+import { readRunVersion, type VersionedLab } from './run-version.ts';
 import { SnapshotService, type SnapshotServiceContext } from './snapshot-service.ts';
 
 /** The parts of `Lab` from which a run is saved. */
-export type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
+export type SavingLab = VersionedLab & SnapshotServiceContext;
 
 /**
  * | State       | The run has                                  | Next                                                 |

@@ -10,6 +10,7 @@ import type { GapView } from '#core/lab-api/views/sequence-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
+import { getOutcome, hasErrorOrFault, isPeriodic } from '../recording/frames/frame-outcome.ts';
 import type { StoredFrame } from '../recording/frames/frame-store.ts';
 import { toFrameView, toGapView } from './timeline-items.ts';
 
@@ -97,12 +98,6 @@ export function toRequestView(stored: StoredFrame, findProcessId: ProcessLookup)
   };
 }
 
-function getOutcome({ completion, response, expectsResponse }: StoredFrame): RequestView['outcome'] {
-  if (completion === null) return 'pending';
-  if (response !== null) return 'responded';
-  return expectsResponse ? 'noResponse' : 'acksZero';
-}
-
 function nameInstance({ processId }: StoredFrame): string | undefined {
   return processId && isExternalInstance(processId) ? formatClient(processId) : undefined;
 }
@@ -118,16 +113,6 @@ function matches(stored: StoredFrame, filter: RequestFilter): boolean {
     (!filter.onlyErrors || hasErrorOrFault(stored)) &&
     containsText(stored, filter.text.trim())
   );
-}
-
-/** A client also refreshes its metadata for as long as it runs. */
-function isPeriodic(stored: StoredFrame): boolean {
-  return stored.isIdle || (stored.api.name === 'Metadata' && !hasErrorOrFault(stored));
-}
-
-function hasErrorOrFault(stored: StoredFrame): boolean {
-  if (stored.faults.length > 0 || getOutcome(stored) === 'noResponse') return true;
-  return stored.completion !== null && findErrorCode(stored.completion) !== 0;
 }
 
 function containsText(

@@ -69,7 +69,7 @@ export class LabUser {
   }
 
   /** Starts a transactional producer and returns its process ID. */
-  async startProducer(name = 'payment-service'): Promise<string> {
+  async startProducer(name = 'payment-service', config: Record<string, string> = {}): Promise<string> {
     const { id } = await this.#lab.call('producers.start', {
       name,
       transactionalId: `${name}-1`,
@@ -77,7 +77,7 @@ export class LabUser {
       recordsPerTransaction: 1,
       transactionsPerSecond: 0,
       transactionTimeoutMs: 600_000,
-      config: {},
+      config,
     });
     await this.#waitForCommand(id, 'begin');
     return id;

@@ -43,6 +43,24 @@ test.each([1, 3] as const)('writes the unchanged runs of %i brokers only once', 
   expect(write).toHaveBeenCalledTimes(2);
 });
 
+test('does not save again because an idle producer has refreshed its metadata', async () => {
+  const driver = await startUsedLab({ transactions: 5 });
+  const { sim } = driver;
+  const countRefreshes = () =>
+    sim.lab.journal.since(0).filter(({ type, data }) => type === 'frame.exchanged' && data.api === 'Metadata')
+      .length;
+  const idle = await driver.user.startProducer('idle-service', { 'metadata.max.age.ms': '10000' });
+  await driver.user.commitRoutinely(idle, 1);
+  await new StepLab(sim).think(3_000);
+  await saveLive(driver);
+  const write = vi.spyOn(getSavedRuns(sim.lab).files, 'write');
+  const count = countRefreshes();
+  await new StepLab(sim).think(11_000);
+  expect(countRefreshes()).toBeGreaterThan(count);
+  await relaunch(driver);
+  expect(write).not.toHaveBeenCalled();
+});
+
 test('saves again after a request that wrote to no log', async () => {
   const { driver, sim, launch } = await startProgramLab();
   const [zombie, successor] = [await launch().openTransaction(), await launch().openTransaction()];
