@@ -20,13 +20,20 @@ export class SandboxLab {
   readonly lab: Lab;
   readonly calls: LabHandlers;
 
-  static start(transactionVersion: TransactionVersion = 2): Promise<SandboxLab> {
+  static start(
+    transactionVersion: TransactionVersion = 2,
+    brokerConfig: Record<string, string> = {},
+  ): Promise<SandboxLab> {
     const directory = createTestDirectory({ prefersMemory: true });
     onTestFinished(() => removeRecursively(directory));
-    return SandboxLab.#open(directory, transactionVersion);
+    return SandboxLab.#open(directory, transactionVersion, brokerConfig);
   }
 
-  static async #open(directory: string, transactionVersion: TransactionVersion): Promise<SandboxLab> {
+  static async #open(
+    directory: string,
+    transactionVersion: TransactionVersion,
+    brokerConfig: Record<string, string> = {},
+  ): Promise<SandboxLab> {
     const platform = createNodePlatform();
     const lab = await Lab.start({
       platform,
@@ -37,6 +44,7 @@ export class SandboxLab {
       },
       installation: describeInstallation(),
       directory,
+      brokerConfig,
       port: 0,
       transactionVersion,
     });

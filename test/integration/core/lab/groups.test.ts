@@ -6,9 +6,14 @@ import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
 
 const PARTITION = { topic: 'payments', partition: 0 };
 const NONE = { records: 0, markers: 0, aborted: 0, open: 0, removed: 0, uncounted: 0 };
+/** The member sends one heartbeat, and must outlast the test on a slow machine. */
+const LONG_SESSIONS = {
+  'group.consumer.session.timeout.ms': '3600000',
+  'group.consumer.max.session.timeout.ms': '3600000',
+};
 
 async function start(): Promise<SandboxLab> {
-  const sandbox = await SandboxLab.start();
+  const sandbox = await SandboxLab.start(2, LONG_SESSIONS);
   await sandbox.lab.cluster.admin.createTopic({ name: 'payments', partitions: 2, overrides: {} });
   await createLaggingGroup(sandbox.lab.cluster.bootstrap);
   return sandbox;
@@ -22,7 +27,7 @@ it('reports the members, pending offsets and lag of a KIP-848 group', async () =
     memberEpoch: 0,
     instanceId: null,
     rackId: null,
-    rebalanceTimeoutMs: 60_000,
+    rebalanceTimeoutMs: 3_600_000,
     subscribedTopicNames: ['payments'],
     subscribedTopicRegex: null,
     serverAssignor: null,
