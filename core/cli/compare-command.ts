@@ -60,7 +60,7 @@ export async function runCompare(args: CompareArguments): Promise<number> {
     ['--key-separator', 'keySeparator'],
     [args.header ? '--header' : '--no-header', 'hasHeader'],
   ] as const)
-    if (options[name] !== reading[name])
+    if (options[name] !== undefined && reading[name] === undefined)
       throw new UsageError(
         `${option} does not apply, because ${FORM_TEXTS[reading.form]}; --form chooses another reading`,
       );
@@ -106,7 +106,10 @@ function parsePlan({ vary: [vary = '', ...others], partitions, rate }: CompareAr
   };
 }
 
-function printJson(view: CompareView, { reading, ignoredFields = [] }: ReadResult): void {
+function printJson(
+  view: CompareView,
+  { reading, ignoredFields = [], isReordered = false }: ReadResult,
+): void {
   const { plan, workload, config } = view;
   const { headline, findings, notes } = describeComparison(view, 'en');
   const rankings = rankRows(view);
@@ -136,6 +139,7 @@ function printJson(view: CompareView, { reading, ignoredFields = [] }: ReadResul
     config,
     reading,
     ignoredFields,
+    isReordered,
   };
   printLine(JSON.stringify(report));
 }

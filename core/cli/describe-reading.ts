@@ -14,8 +14,13 @@ export const FORM_TEXTS: { readonly [Form in ListForm]: string } = {
 };
 
 /** Returns the lines that name the form, the ignored fields and the first record. They can contain control characters. */
-export function describeReading({ reading, records: [first], ignoredFields = [] }: ReadResult): string[] {
-  const { form, keyField, keySeparator } = reading;
+export function describeReading({
+  reading,
+  records: [first],
+  ignoredFields = [],
+  isReordered,
+}: ReadResult): string[] {
+  const { form, keyField, keySeparator, hasHeader } = reading;
   const key = keyField
     ? `with "${keyField}" as its key`
     : keySeparator
@@ -24,6 +29,12 @@ export function describeReading({ reading, records: [first], ignoredFields = [] 
   const headers = first?.headers.map((header) => `${header.key}=${formatData(header.value)}`) ?? [];
   return [
     `Read as ${form}: ${FORM_TEXTS[form]}${form.endsWith('Records') ? '' : `, ${key}`}.`,
+    ...(form === 'tableRows' && hasHeader === undefined
+      ? ['The first row was taken for the names of the columns. If it is a record, add --no-header.']
+      : []),
+    ...(isReordered
+      ? ['The records are sent in the order of their offsets and timestamps, not in that of the file.']
+      : []),
     ...(ignoredFields.length > 0 ? [`Ignored fields: ${ignoredFields.join(', ')}.`] : []),
     `First record: key ${formatData(first?.key)}, value ${formatData(first?.value)}` +
       (headers.length > 0 ? `, headers ${shorten(headers.join(' '))}` : ''),

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { dumpConsole, dumpKafkaUi } from '../support/topic-dumps.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
@@ -178,6 +179,15 @@ test('asks whether a table has a header, and names the fields of a dump that it 
   await open('dump.json', '{"topic":"prod","partition":7,"offset":0,"key":"ORD-1","payload":"paid"}');
   await expect(a.nextRecord).toHaveText('next ORD-1');
   await expect(editor).toContainText('Ignored fields: topic, partition, offset');
+
+  const stored = ['00042', '00043'].map((key, offset) => {
+    return { partition: 0, offset, timestamp: 1_799_000_000_000, key, value: 'paid', headers: [] };
+  });
+  await open('messages.json', dumpConsole(stored));
+  await expect(editor.getByRole('alert')).toContainText('original bytes of the key at offset 0');
+  await open('topic-messages.json', dumpKafkaUi(stored, 'json'));
+  await expect(a.nextRecord).toHaveText('next 00042');
+  await expect(editor).toContainText('sorted by offset');
 });
 
 test('a paste replaces the selected part of a list that has Windows line ends', { tag: '@long' }, async ({

@@ -2,7 +2,7 @@
 import { MessageError } from '#core/base/message.ts';
 import { decodeUserText } from '#core/base/user-text.ts';
 import { recordMessage } from '../texts/record-messages.ts';
-import { findMisfit, isExported, listIgnored, toFields, toRecords } from './record-fields.ts';
+import { findMisfit, isExported, isTimeSeries, listIgnored, toFields, toRecords } from './record-fields.ts';
 import {
   countDataBytes,
   countRecordBytes,
@@ -28,6 +28,8 @@ export interface ReadResult {
   readonly keyFields: readonly string[];
   /** The fields of a dump that are not read. */
   readonly ignoredFields?: readonly string[];
+  /** True if a dump has its records in another order than they were written in. */
+  readonly isReordered?: boolean;
 }
 
 /** Matches the start of an object or of an array of records, but not that of a log line such as `[INFO]` or `[2027-01-05]`. */
@@ -90,28 +92,40 @@ function chooseReader(
   return /\.(jsonl?|ndjson)$/i.test(fileName) || JSON_START.test(text) ? readJson : readLines;
 }
 
-function readJson(text: string, { form, keyField }: ReadOptions): ReadResult {
+function readJson(text: string, { form, keyField: wanted }: ReadOptions): ReadResult {
   const items = splitJson(text.replaceAll(/\r\n?/g, '\n'));
   const objects = items.map(({ line, content }) => ({ line, content: new Map(listFields(content)) }));
   const [first = [], ...later] = objects.map(({ content }) => [...content.keys()]);
   // A first line with a mistyped field is also rejected if a later line is a record with a key.
   const isKeyed = (names: readonly string[]) => names.includes('key') && !findMisfit(names);
-  if (form === undefined ? !findMisfit(first) || later.some(isKeyed) : form === 'jsonRecords') {
+  const hasRecords = (!findMisfit(first) || later.some(isKeyed)) && !(wanted && isTimeSeries(first));
+  if (form === undefined ? hasRecords : form === 'jsonRecords') {
     const ignoredFields = [...new Set([first, ...later].flatMap(listIgnored))];
     return {
-      records: objects.flatMap(toRecords),
+      ...toRecords(objects),
       reading: { form: 'jsonRecords' },
       keyFields: [],
       ignoredFields,
     };
   }
+  const paths = listPaths(items[0]?.content ?? '', KEY_DEPTH_MAX);
+  const keyField = matchKeyField(paths, wanted);
   const records = items.map(({ line, content }) => {
     const key = keyField === undefined ? 'null' : findField(content, keyField);
     if (key === undefined) throw createKeyError(line, keyField);
     return { key: toText(key), value: content, headers: [] };
   });
-  const keyFields = listPaths(items[0]?.content ?? '', KEY_DEPTH_MAX).slice(0, KEY_FIELDS_MAX);
-  return { records, reading: { form: 'jsonValues', keyField }, keyFields };
+  return { records, reading: { form: 'jsonValues', keyField }, keyFields: paths.slice(0, KEY_FIELDS_MAX) };
+}
+
+/** Returns the file's spelling of the key's field. @throws {MessageError} If several differ from it only in letter case. */
+function matchKeyField(names: readonly string[], wanted: string | undefined): string | undefined {
+  if (wanted === undefined || names.includes(wanted)) return wanted;
+  const [first = wanted, second] = new Set(
+    names.filter((name) => name.toLowerCase() === wanted.toLowerCase()),
+  );
+  if (second === undefined) return first;
+  throw new MessageError(recordMessage('records.ambiguousKeyField', { first, second }));
 }
 
 /** Returns the dotted paths of an object's fields, outer ones first. */
@@ -133,24 +147,21 @@ function findField(json: string, path: string): string | undefined {
   return undefined;
 }
 
-function readTable(text: string, { form, keyField, hasHeader }: ReadOptions): ReadResult {
+function readTable(text: string, { form, keyField: wanted, hasHeader }: ReadOptions): ReadResult {
   const { columns, rows } = splitTable(text, hasHeader);
   const named = isExported(columns) ? columns : columns.map((name) => name.toLowerCase());
   // Two columns without names are what the console consumer prints.
   const names = hasHeader === false && columns.length <= 2 ? ['key', 'value'].slice(-columns.length) : named;
-  if (
-    form === undefined ? !findMisfit(names) && !(keyField && hasHeader === false) : form === 'tableRecords'
-  ) {
-    const records = rows.flatMap(({ line, content }) =>
-      toRecords({ line, content: toFields(names, content) }),
-    );
+  const hasRecords = !findMisfit(names) && !(wanted && (hasHeader === false || isTimeSeries(names)));
+  if (form === undefined ? hasRecords : form === 'tableRecords') {
     return {
-      records,
+      ...toRecords(rows.map(({ line, content }) => ({ line, content: toFields(names, content) }))),
       reading: { form: 'tableRecords', hasHeader },
       keyFields: [],
       ignoredFields: listIgnored(names),
     };
   }
+  const keyField = matchKeyField(columns, wanted);
   const reading: ListReading = { form: 'tableRows', keyField, hasHeader };
   requireReadSize(rows.length * columns.join('":"","').length, reading);
   const keyIndex = keyField === undefined ? -1 : columns.indexOf(keyField);

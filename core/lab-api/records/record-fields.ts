@@ -2,12 +2,11 @@
 import * as v from 'valibot';
 import type { Message } from '#core/base/message.ts';
 import { recordMessage } from '../texts/record-messages.ts';
+import { toOwnFields } from './dump-bytes.ts';
+import { sortDump } from './dump-order.ts';
 import { type ListRecord, listRecord, type RecordData } from './record-list.ts';
 import { createLineError, type SourceItem } from './source-item.ts';
-import { listElements, listFields, minify, toText } from './split-json.ts';
-
-/** The JSON texts of an object's fields, by name. */
-export type Fields = ReadonlyMap<string, string>;
+import { type Fields, isJson, listElements, listFields, toText } from './split-json.ts';
 
 const FIELD_NAMES = ['key', 'value', 'headers', 'topic', 'partition'] as const;
 const RECORD_EXAMPLE = '{"key":"k-1","value":"text"}';
@@ -16,6 +15,8 @@ const HEADERS_EXAMPLE = '{"trace-id":"4bf9"}';
 /** The other names of a record's fields in dumps: kcat's, Kafka UI's earlier one, and Redpanda Console's. All are compared in lower case. */
 const DUMP_NAMES = new Map([
   ['payload', 'value'],
+  ['key_schema_id', 'keyschemaid'],
+  ['value_schema_id', 'valueschemaid'],
   ['content', 'value'],
   ['partitionid', 'partition'],
 ]);
@@ -23,7 +24,7 @@ const DUMP_NAMES = new Map([
 const DUMP_METADATA = new Set([
   ...['topic', 'partition', 'offset', 'timestamp', 'timestamptype'],
   // kcat -J
-  ...['tstype', 'ts', 'broker', 'key_schema_id', 'value_schema_id'],
+  ...['tstype', 'ts', 'broker'],
   // AKHQ
   ...['keyschemaid', 'valueschemaid'],
   // Redpanda Console
@@ -35,8 +36,6 @@ const DUMP_SIGNS = [
   ['key', 'value', 'offset'],
   ['key', 'value', 'timestamp'],
 ];
-/** The encodings of which Redpanda Console saves the text as it was sent. */
-const TEXT_ENCODINGS = ['text', 'json', 'xml'];
 
 const isOwn = (name: string): boolean => FIELD_NAMES.some((each) => each === name);
 const toDumpName = (name: string): string => DUMP_NAMES.get(name.toLowerCase()) ?? name.toLowerCase();
@@ -71,15 +70,42 @@ export function listIgnored(names: readonly string[]): string[] {
   return isDump(names) ? names.filter((name) => DUMP_METADATA.has(toDumpName(name))) : [];
 }
 
+/** Returns whether the names are only a key, a value and their time, without an offset. They can also be a user's measurements. */
+export function isTimeSeries(names: readonly string[]): boolean {
+  return isDump(names) && !names.map(toDumpName).includes('offset');
+}
+
 /**
- * Returns the record that the fields describe, or none for an exported marker.
- * @throws {MessageError} If they describe no valid record.
+ * Returns the records that the items describe, without an export's markers. Those of a dump are in the order of their offsets.
+ * @throws {MessageError} If one describes no valid record.
  */
-export function toRecords({ line, content }: SourceItem<Fields>): ListRecord[] {
+export function toRecords(items: readonly SourceItem<Fields>[]): {
+  records: ListRecord[];
+  isReordered: boolean;
+} {
+  const read = items.map(({ line, content }) => {
+    const dumped = isDump([...content.keys()])
+      ? new Map([...content].map(([name, json]) => [toDumpName(name), json]))
+      : undefined;
+    return { dumped, records: toRecord({ line, content }, dumped) };
+  });
+  const sorted = sortDump(read, ({ dumped = new Map() }) => dumped);
+  return {
+    records: sorted.flatMap(({ records }) => records),
+    isReordered: sorted.some((each, index) => each !== read[index]),
+  };
+}
+
+function toRecord({ line, content }: SourceItem<Fields>, dumped: Fields | undefined): ListRecord[] {
   const names = [...content.keys()];
   const misfit = findMisfit(names);
   if (misfit) throw createLineError(line, misfit);
-  const fields = isDump(names) ? toOwnFields({ line, content }) : content;
+  const fields = dumped
+    ? toOwnFields(
+        { line, content: dumped },
+        names.some((name) => /^partitionid$/i.test(name)),
+      )
+    : content;
   const get = (name: string) => fields.get(name) ?? 'null';
   if (/^"(marker|control)-/.test(get('verdict'))) return [];
   const [topic, partition] = [toText(get('topic')), toText(get('partition'))];
@@ -93,37 +119,6 @@ export function toRecords({ line, content }: SourceItem<Fields>): ListRecord[] {
   if (parsed.success) return [parsed.output];
   const name = FIELD_NAMES.find((each) => each === parsed.issues[0].path?.[0].key) ?? 'value';
   throw createLineError(line, recordMessage(`records.invalid.${name}`, { example: HEADERS_EXAMPLE }));
-}
-
-/** Returns a dump's key, value and headers as the user's form has them. */
-function toOwnFields({ line, content }: SourceItem<Fields>): Fields {
-  const unwrap = (json = 'null'): string => {
-    const wrapper = new Map(listFields(json));
-    if (!wrapper.has('isPayloadNull')) return json;
-    const [raw, encoding] = [wrapper.get('rawPayload'), toText(wrapper.get('encoding') ?? 'null') ?? ''];
-    if (wrapper.get('isPayloadNull') === 'true' || encoding === 'null') return 'null';
-    if (raw !== undefined) return `{"base64":${raw}}`;
-    if (!TEXT_ENCODINGS.includes(encoding))
-      throw createLineError(line, recordMessage('records.decoded', { encoding }));
-    const payload = wrapper.get('payload') ?? '""';
-    // The file indents a JSON payload along with its own fields.
-    return encoding === 'json' ? JSON.stringify(minify(payload)) : payload;
-  };
-  const fields = new Map([...content].map(([name, json]) => [toDumpName(name), json]));
-  let headers = fields.get('headers') ?? 'null';
-  if (headers.startsWith('[')) {
-    const items = listElements(headers);
-    // kcat alternates names and values.
-    const pairs = items.flatMap((item, index) => {
-      const header = new Map(listFields(item));
-      if (header.size > 0) return `[${header.get('key') ?? 'null'},${unwrap(header.get('value'))}]`;
-      return index % 2 === 0 ? `[${item},${items[index + 1] ?? 'null'}]` : [];
-    });
-    headers = `[${pairs.join()}]`;
-  }
-  return new Map(
-    Object.entries({ key: unwrap(fields.get('key')), value: unwrap(fields.get('value')), headers }),
-  );
 }
 
 /** @param encoding The JSON text of an export's encoding. */
@@ -155,24 +150,15 @@ const FORMULA = /^'*[-=+@\t\r＝＋－＠]/;
 export const guardFormula = (text: string): string => (FORMULA.test(text) ? `'${text}` : text);
 const unguardFormula = (text: string) => (text[0] === "'" && FORMULA.test(text) ? text.slice(1) : text);
 
-/** Returns the cells of a row as JSON fields. An empty cell is absent, except for the value, which is then empty. */
+/** Returns the cells of a row as JSON fields. An empty cell is null, except for the value, which is then empty. */
 export function toFields(columns: readonly string[], cells: readonly string[]): Fields {
   const isExport = isExported(columns);
   const isGuarded = isExport || isDump(columns);
   const fields = new Map<string, string>();
   for (const [index, name] of columns.entries()) {
     const cell = isGuarded ? unguardFormula(cells[index] ?? '') : (cells[index] ?? '');
-    if (cell === '' && name !== 'value' && !isExport) continue;
-    fields.set(name, name === 'headers' && isJson(cell) ? cell.trim() : JSON.stringify(cell));
+    if (cell === '' && name !== 'value' && !isExport) fields.set(name, 'null');
+    else fields.set(name, name === 'headers' && isJson(cell) ? cell.trim() : JSON.stringify(cell));
   }
   return fields;
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -4,6 +4,9 @@ import { describeError } from '#core/base/message.ts';
 import { recordMessage } from '../texts/record-messages.ts';
 import { createLineCounter, createLineError, requireCount, type SourceItem } from './source-item.ts';
 
+/** The JSON texts of an object's fields, by name. */
+export type Fields = ReadonlyMap<string, string>;
+
 interface Span {
   readonly start: number;
   readonly end: number;
@@ -79,6 +82,21 @@ export function minify(json: string): string {
 /** Returns the content of a JSON string, null for `null`, and the text of any other value. */
 export function toText(json: string): string | null {
   return json.startsWith('"') || json === 'null' ? JSON.parse(json) : json;
+}
+
+/** Returns a field like `toText`, or null if it is absent. */
+export function readField(fields: Fields, name: string): string | null {
+  return toText(fields.get(name) ?? 'null');
+}
+
+/** Returns whether a text is one JSON value. */
+export function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns the text of an object, given the names and texts of its fields. */

@@ -20,8 +20,17 @@ export const recordMessage = defineMessages({
   'records.unknownField':
     'A record has no field "{name}". It has a value, and optionally a key, headers, a topic and a partition. To send each element whole, read the file as values.',
   'records.noValue': 'The field "value" is missing. Expected a record such as {example}.',
-  'records.decoded':
-    'This record was saved as it is displayed, not as it was sent ({encoding}). Save it again with its raw data.',
+  'records.dump.changed':
+    'The file does not have the original bytes of {what}{place}: {cause}. Connect Fencepost to the cluster, and save the partition as JSON in Logs. In Redpanda Console, JSON with "Include raw data" also has the bytes of keys and values.',
+  'records.dump.key': 'the key',
+  'records.dump.value': 'the value',
+  'records.dump.header': 'the header {name}',
+  'records.dump.offset': ' at offset {offset}',
+  'records.dump.size': 'its size in bytes is {size}, but the file has {count}',
+  'records.dump.schema': 'it was decoded with schema ID {schemaId}',
+  'records.dump.encoding': 'it was decoded as {encoding} for display',
+  'records.dump.binary': 'it has the character U+FFFD, which replaces bytes that are not text',
+  'records.dump.commas': 'it has semicolons, which Redpanda Console writes for commas in a CSV file',
   'records.unclearHeader':
     'This row can be a record rather than the names of the columns, because it has the cell {cell}. Choose whether the table has a header.',
   'records.workbook': 'This is a spreadsheet workbook. Save its sheet as CSV UTF-8.',
@@ -34,6 +43,8 @@ export const recordMessage = defineMessages({
   'records.invalid.topic': 'The topic is not a legal topic name.',
   'records.invalid.partition': 'The partition is not a whole number of 0 or more.',
   'records.noKeyField': 'There is no field "{name}" for the key.',
+  'records.ambiguousKeyField':
+    'The name of the key field matches both "{first}" and "{second}". Give its exact name.',
   'records.noKeySeparator': 'The key separator "{separator}" is missing.',
   'records.inFile': '{name}: {reason}',
   'records.field.count': 'Enter from 1 to {max} records per Send.',
@@ -67,8 +78,17 @@ export const recordMessagesKo: Translation<typeof recordMessage> = {
   'records.unknownField':
     '레코드에는 "{name}" 필드가 없습니다. value 필드가 필요하고 key, headers, topic, partition 필드는 선택입니다. 각 요소를 통째로 보내려면 파일을 값으로 읽으세요.',
   'records.noValue': '"value" 필드가 없습니다. {example} 같은 레코드가 필요합니다.',
-  'records.decoded':
-    '이 레코드는 전송된 바이트가 아니라 화면에 표시된 형태({encoding})로 저장되었습니다. 원본 데이터를 포함해 다시 저장하세요.',
+  'records.dump.changed':
+    '파일에 {place}{what}의 원본 바이트가 없습니다. {cause}. Fencepost를 클러스터에 연결하고 로그 탭에서 파티션을 JSON으로 저장하세요. Redpanda Console에서는 "Include raw data"를 선택해 JSON으로 저장해도 키와 값의 바이트가 남습니다.',
+  'records.dump.key': '키',
+  'records.dump.value': '값',
+  'records.dump.header': '{name} 헤더',
+  'records.dump.offset': '오프셋 {offset}에 있던 ',
+  'records.dump.size': '원래 크기는 {size}바이트인데 파일에는 {count}바이트가 있습니다',
+  'records.dump.schema': 'ID가 {schemaId}인 스키마로 디코딩된 내용입니다',
+  'records.dump.encoding': '화면에 표시하려고 {encoding} 형식으로 디코딩한 내용입니다',
+  'records.dump.binary': '텍스트가 아닌 바이트를 대신하는 U+FFFD 문자가 들어 있습니다',
+  'records.dump.commas': 'Redpanda Console이 CSV에서 쉼표 대신 쓰는 세미콜론이 들어 있습니다',
   'records.unclearHeader':
     '{cell} 셀이 있어 이 행은 열 이름이 아니라 레코드일 수 있습니다. 표에 머리글 행이 있는지 선택하세요.',
   'records.workbook': '스프레드시트 통합 문서입니다. 시트를 CSV UTF-8 형식으로 저장하세요.',
@@ -81,6 +101,8 @@ export const recordMessagesKo: Translation<typeof recordMessage> = {
   'records.invalid.topic': '토픽 이름으로 쓸 수 없는 값입니다.',
   'records.invalid.partition': '파티션은 0 이상의 정수여야 합니다.',
   'records.noKeyField': '키로 쓸 "{name}" 필드가 없습니다.',
+  'records.ambiguousKeyField':
+    '키 필드의 이름이 "{first}", "{second}" 둘 다와 일치합니다. 정확한 이름을 지정하세요.',
   'records.noKeySeparator': '키 구분자("{separator}")가 없습니다.',
   'records.inFile': '{name}: {reason}',
   'records.field.count': '한 번에 보낼 레코드 수를 1~{max} 사이로 입력하세요.',

@@ -120,6 +120,7 @@ export const sandboxEn = {
   'compose.hasHeader': 'Header row',
   'compose.firstIsHeader': 'It names the columns',
   'compose.firstIsRecord': 'It is a record',
+  'compose.reordered': 'The records are sorted by offset and timestamp, oldest first.',
   'compose.ignoredFields': 'Ignored fields: {names}',
   'compose.keySeparator': 'Key separator',
   'compose.keySeparatorHint': ': or \\t',

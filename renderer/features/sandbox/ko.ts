@@ -120,6 +120,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.hasHeader': '머리글 행',
   'compose.firstIsHeader': '열 이름입니다',
   'compose.firstIsRecord': '레코드입니다',
+  'compose.reordered': '레코드를 오프셋과 타임스탬프에 따라 오래된 것부터 정렬했습니다.',
   'compose.ignoredFields': '무시하는 필드: {names}',
   'compose.keySeparator': '키 구분자',
   'compose.keySeparatorHint': ': 또는 \\t',

@@ -127,7 +127,10 @@
     {/if}
   </div>
   {#if !editor.problem && editor.reading?.ignoredFields?.length}
-    <p class="faint">{t('compose.ignoredFields', { names: editor.reading.ignoredFields.join(', ') })}</p>
+    <p class="faint">
+      {editor.reading.isReordered ? t('compose.reordered') : ''}
+      {t('compose.ignoredFields', { names: editor.reading.ignoredFields.join(', ') })}
+    </p>
   {/if}
 {/if}
 {#if records.length > 0 && process.list}

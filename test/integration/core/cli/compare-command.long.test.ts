@@ -17,7 +17,7 @@ test('prints a JSON row for each value', async () => {
   const { status, out, err } = await runCli(
     ...COMMAND,
     '--key-field',
-    'id',
+    'ID',
     '--set',
     'linger.ms=20000',
     '--json',
@@ -31,6 +31,12 @@ test('prints a JSON row for each value', async () => {
     clearDifferences: expect.arrayContaining(['bytesOnDisk']),
     reading: { form: 'tableRows', keyField: 'id' },
   });
+});
+
+test('names --no-header if it took the first row for a header', async () => {
+  const command = [...COMMAND.slice(0, -1), 'compression.type=none'];
+  expect((await runCli(...command)).out).toContain('add --no-header');
+  expect((await runCli(...command, '--header')).out).not.toContain('--no-header');
 });
 
 test('leaves no files after Ctrl+C', async (context) => {

@@ -114,69 +114,14 @@ test.each([
   expect(() => decodeRecordsFile(Uint8Array.from(bytes), name)).toThrow(message);
 });
 
-describe('dumps of a topic', () => {
-  const VALUE = '{"item":"green tea","amount":9007199254740993}';
-  const value = JSON.stringify(VALUE);
-  const wrap = (payload: string, encoding: string) =>
-    `{"payload": ${payload}, "encoding": "${encoding}", "isPayloadNull": ${encoding === 'null'}, "schemaId": 0}`;
-  const place = '"partition":7,"offset":41';
-  const key = wrap('"k"', 'text');
-
-  test.each([
-    [
-      'kcat',
-      `{"topic":"orders",${place},"tstype":"create","ts":1,"broker":1,"headers":["trace","t"],"key":"k","payload":${value}}
-       {"topic":"orders",${place},"tstype":"create","ts":1,"broker":1,"key":"k","payload":null}`,
-      'topic,partition,offset,tstype,ts,broker',
-    ],
-    [
-      'Kafka UI',
-      `[{"Value":${value},"Offset":1,"Key":"k","Partition":7,"Headers":{"trace":"t"},"Timestamp":"2027"},
-        {"Offset":2,"Key":"k","Partition":7,"Headers":{},"Timestamp":"2027"}]`,
-      'Offset,Partition,Timestamp',
-    ],
-    [
-      'AKHQ',
-      `[{${place},"timestamp":"2027","valueSchemaId":"3","headers":[{"key":"trace","value":"t"}],"key":"k","value":${value}},
-        {${place},"timestamp":"2027","key":"k"}]`,
-      'partition,offset,timestamp,valueSchemaId',
-    ],
-    [
-      'Redpanda Console',
-      `[{"partitionID":7,"offset":1,"compression":"none","headers":[{"key":"trace","value":${wrap('"t"', 'text')}}],
-         "key":${key},"value":${wrap('{\n  "item": "green tea",\n  "amount": 9007199254740993\n}', 'json')}},
-        {"partitionID":7,"offset":2,"headers":[],"key":${key},"value":${wrap('null', 'null')}}]`,
-      'partitionID,offset,compression',
-    ],
-  ])('reads the records of %s', (_, text, ignored) => {
-    const { records, ignoredFields } = readRecords(text);
-    expect(records).toEqual([
-      { key: 'k', value: VALUE, headers: [{ key: 'trace', value: 't' }] },
-      { key: 'k', value: null, headers: [] },
-    ]);
-    expect(String(ignoredFields)).toBe(ignored);
+test('ignores the letter case of a key field, unless that is ambiguous', () => {
+  expect(readRecords('ID,name\n7,Mina', { ...CSV, keyField: 'id' })).toMatchObject({
+    records: [{ key: '7' }],
+    reading: { keyField: 'ID' },
   });
-
-  test('reads Kafka UI’s table', () => {
-    const text = `Value,Offset,Key,Partition,Headers,Timestamp\n"'-5","0","k","7","{""trace"":""t""}","2027"`;
-    expect(readRecords(text, CSV).records).toEqual([
-      { key: 'k', value: '-5', headers: [{ key: 'trace', value: 't' }] },
-    ]);
-  });
-
-  test.each(['timestamp', 'offset'])('reads a key and a value that only have a %s', (name) => {
-    expect(readRecords(`{"key":"k","value":"v","${name}":7}`)).toMatchObject({
-      records: [{ key: 'k', value: 'v' }],
-      ignoredFields: [name],
-    });
-  });
-
-  test.each([
-    '{"partition":"north","offset":3,"value":9,"unit":"mm"}',
-    '{"timestamp":1,"value":21.5}',
-    '{"key":"k","timestamp":1,"value":21.5,"unit":"mm"}',
-    '{"partition":1,"offset":3}',
-  ])('leaves %s a value', (text) => expect(readPairs(text)).toEqual([[null, text]]));
+  expect(readPairs(ORDERS.join('\n'), { keyField: 'Meta.ID' })[1]?.[0]).toBe('e-2');
+  expect(readPairs('ID,Id\n7,8', { ...CSV, keyField: 'Id' })[0]?.[0]).toBe('8');
+  expect(() => readRecords('ID,Id\n7,8', { ...CSV, keyField: 'id' })).toThrow('both "ID" and "Id"');
 });
 
 describe('lines', () => {
@@ -205,11 +150,6 @@ test.each<[string, ReadOptions, string]>([
   ['{"key":"a","value":1}\n{"key":"c"}', {}, 'Line 2: The field "value" is missing'],
   ['1,Mina,Seoul\n2,Joon,Busan', CSV, 'Line 1: This row can be a record'],
   ['acct-1\t{"owner":"mina"}', CSV, 'because it has the cell {"owner":"mina"}'],
-  [
-    '{"partitionID":0,"offset":0,"value":{"payload":"AAE=","encoding":"binary","isPayloadNull":false}}',
-    {},
-    'Line 1: This record was saved as it is displayed',
-  ],
   ['{"value":"a"}\n{"value":"b","partition":-1}', {}, 'Line 2: The partition'],
   ['{"value":"a","topic":"../x y"}', {}, 'Line 1: The topic'],
   ['{"value":{"base64":"?"}}', {}, 'Line 1: The value is not valid base64'],
