@@ -19,9 +19,9 @@ export default defineConfig({
     pool: 'forks',
     // One more than there are cores, because tests with real processes spend much of their time waiting.
     maxWorkers: WORKER_COUNT + 1,
-    // Loading the broker again for every file would take a third of the run. Tests must restore any global they change.
+    // Loading the broker again for every file would take a third of the run. The setup file ends what a test leaves behind.
     isolate: false,
-    setupFiles: ['test/support/strict-messages.ts'],
+    setupFiles: ['test/support/setup.ts'],
     // Keeps the transformed sources between runs.
     fsModuleCache: true,
     server: { deps: { external: NATIVE_MODULES } },

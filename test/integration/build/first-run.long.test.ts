@@ -77,7 +77,6 @@ beforeEach(() => {
   stubNpm();
 });
 afterEach(() => {
-  vi.unstubAllEnvs();
   removeRecursively(project);
 });
 

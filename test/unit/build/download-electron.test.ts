@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { downloadElectron } from '../../../build/lib/download-electron.mjs';
 
 const printed = vi.fn();
@@ -6,10 +6,6 @@ beforeEach(() => {
   // The cache is keyed by URL, so this also bypasses an Electron that was downloaded earlier.
   vi.stubEnv('npm_config_electron_mirror', 'https://mirror.invalid/');
   vi.spyOn(console, 'error').mockImplementation(printed.mockClear());
-});
-afterEach(() => {
-  vi.restoreAllMocks();
-  vi.unstubAllEnvs();
 });
 
 it('reports why the download of Electron failed', async () => {

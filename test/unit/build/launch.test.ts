@@ -2,7 +2,7 @@ import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
 import { PassThrough } from 'node:stream';
-import { afterEach, beforeEach, expect, it, type Mock, vi } from 'vitest';
+import { beforeEach, expect, it, type Mock, vi } from 'vitest';
 import { launch } from '../../../build/lib/launch.mjs';
 import { stubBuiltin } from '../../support/system/stub-builtin.ts';
 import { stubPlatform } from '../../support/system/stub-platform.ts';
@@ -34,11 +34,6 @@ beforeEach(() => {
   vi.spyOn(console, 'log').mockImplementation(log);
   vi.spyOn(console, 'error').mockReturnValue();
   vi.spyOn(process, 'on').mockImplementation(signals.removeAllListeners().on.bind(signals) as never);
-});
-afterEach(() => {
-  vi.useRealTimers();
-  vi.restoreAllMocks();
-  vi.unstubAllEnvs();
 });
 
 function nextChild(): Promise<FakeChild> {

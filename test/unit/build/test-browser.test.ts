@@ -1,19 +1,13 @@
-import { spawnSync } from 'node:child_process';
+import childProcess from 'node:child_process';
 import fs from 'node:fs';
 import { normalize } from 'pathe';
 import { chromium } from 'playwright';
-import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findBrowser, installBrowserIfNeeded } from '../../../build/lib/test-browser.mjs';
 import { getLaunchOptions } from '../../support/system/browser.ts';
 import { repositoryPath } from '../../support/system/files.ts';
+import { stubBuiltin } from '../../support/system/stub-builtin.ts';
 import { stubPlatform } from '../../support/system/stub-platform.ts';
-
-vi.mock('node:child_process', { spy: true });
-
-afterEach(() => {
-  vi.restoreAllMocks();
-  vi.unstubAllEnvs();
-});
 
 it.each([
   ['win32', 'C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe'],
@@ -61,10 +55,10 @@ describe('on Linux', () => {
       files.set(isApt ? SYSTEM : DOWNLOADED, '');
       return true;
     };
-    vi.mocked(spawnSync).mockImplementation(
-      (program, args) =>
-        ({ status: run(program, args ?? []) ? 0 : 1, stderr: 'Error: no route\n  at connect' }) as never,
-    );
+    stubBuiltin(childProcess, 'spawnSync').mockImplementation((program: string, args: string[] = []) => ({
+      status: run(program, args) ? 0 : 1,
+      stderr: 'Error: no route\n  at connect',
+    }));
     const log = vi.spyOn(console, 'error').mockReturnValue();
     installBrowserIfNeeded();
     return { installers, output: log.mock.calls.join('\n') };

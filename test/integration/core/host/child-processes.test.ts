@@ -1,17 +1,12 @@
 /** Imitates the failures and the differences of other systems around child processes. */
 import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
-import { afterEach, expect, type TestContext, test, vi } from 'vitest';
+import { expect, type TestContext, test, vi } from 'vitest';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { createSearchHost } from '#core/host/search-process.ts';
 import { Watchdog } from '#core/host/watchdog.ts';
 import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
-
-afterEach(() => {
-  vi.useRealTimers();
-  vi.restoreAllMocks();
-});
 
 async function launchIdleApplication({ onTestFinished }: TestContext) {
   const host = new ApplicationHost([process.execPath, '-e', 'process.stdin.resume()']);

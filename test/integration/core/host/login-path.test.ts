@@ -1,15 +1,10 @@
 import fs from 'node:fs';
 import { userInfo } from 'node:os';
 import { scheduler } from 'node:timers/promises';
-import { afterEach, expect, type TestContext, test, vi } from 'vitest';
+import { expect, type TestContext, test, vi } from 'vitest';
 import { mergePaths, readLoginPath } from '#core/host/login-path.ts';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { createDirectory } from '../../../support/verify/run-search.ts';
-
-afterEach(() => {
-  vi.unstubAllEnvs();
-  vi.useRealTimers();
-});
 
 /** Returns a new home directory whose login shell runs a script. */
 function stubProfile(context: TestContext, script: string): string {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Json } from '#core/events/events.ts';
 import { ProcessHost } from '#core/host/process-host.ts';
 import type { LaunchedProcess, ProcessExit } from '#core/lab/clients/producers/launcher.ts';
@@ -28,15 +28,9 @@ class RecordingListener {
   }
 }
 
-/** Hosts are shared between tests, because a watchdog takes about a second to start from sources. */
-const hosts = new Map<string, ProcessHost>();
-afterAll(async () => {
-  for (const host of hosts.values()) await host.close();
-});
-
 async function launch(pauseMethod: 'signal' | 'pipe') {
-  const host = hosts.get(pauseMethod) ?? new ProcessHost({ program, pauseMethod });
-  hosts.set(pauseMethod, host);
+  const host = new ProcessHost({ program, pauseMethod });
+  onTestFinished(() => host.close());
   const listener = new RecordingListener();
   const child = await host.launch(listener);
   await waitFor(() => expect(listener.beats).toBeGreaterThan(0));

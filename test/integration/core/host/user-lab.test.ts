@@ -36,8 +36,6 @@ beforeEach(() => {
 });
 afterEach(async () => {
   for (const running of labs.splice(0)) await running.stop();
-  vi.unstubAllEnvs();
-  vi.restoreAllMocks();
   removeRecursively(home);
 });
 

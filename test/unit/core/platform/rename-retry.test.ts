@@ -1,14 +1,10 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 
 beforeEach(() => {
   vi.spyOn(fs, 'renameSync').mockReturnValue();
-  syncBuiltinESMExports();
-});
-afterEach(() => {
-  vi.restoreAllMocks();
   syncBuiltinESMExports();
 });
 

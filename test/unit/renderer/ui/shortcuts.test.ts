@@ -1,7 +1,5 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { formatShortcut, getShortcutKey } from '../../../../renderer/ui/shortcuts.ts';
-
-afterEach(() => vi.unstubAllGlobals());
 
 it.each([
   ['ㅑ', 'KeyI', false, 'i'],

@@ -2,7 +2,7 @@
 import { runInNewContext } from 'node:vm';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type Rolldown } from 'vite';
-import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import type { PAGE } from '../../../../support/live-view-page.svelte.ts';
 import { ROOT } from '../../../../support/system/files.ts';
 
@@ -25,7 +25,6 @@ beforeAll(async () => {
   })) as [Rolldown.RolldownOutput];
   bundle = output[0].code;
 });
-afterEach(() => void vi.useRealTimers());
 
 const advance = (ms = 0) => vi.advanceTimersByTimeAsync(ms);
 

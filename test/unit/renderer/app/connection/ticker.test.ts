@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Ticker } from '../../../../../renderer/app/connection/ticker.svelte.ts';
 
 const rerunEffect = vi.hoisted(() => vi.fn());
@@ -13,7 +13,6 @@ test('updates once per second, has no timer while hidden, and catches up when sh
     Object.assign(page, { visibilityState }).dispatchEvent(new Event('visibilitychange'));
   vi.useFakeTimers().stubGlobal('document', page);
   vi.stubGlobal('$state', (value: unknown) => value);
-  onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
   const ticker = new Ticker(() => null);
   ticker.start();
   expect(ticker.nowMs).toBe(Date.now());
