@@ -8,7 +8,7 @@ const INTERVAL_MS_MIN = 60_000;
 /** The pause after a save, as a multiple of its duration. Saving then takes less than 5 % of the time. */
 const IDLE_FACTOR = 20;
 
-/** A `prompt` save does not wait for the pause after the last save. */
+/** A `prompt` save waits neither for the pause after the last save nor for the end of a hold. */
 type Urgency = 'routine' | 'prompt';
 
 /** Decides when to save in the background. It runs one save at a time, and repeats one that failed or was interrupted. */
@@ -31,7 +31,7 @@ export class BackgroundSaver {
   request(urgency: Urgency = 'routine'): void {
     if (urgency === 'prompt' && this.#requested !== 'prompt') this.#unschedule();
     if (this.#requested !== 'prompt') this.#requested = urgency;
-    if (this.#running || this.#isClosed || this.#holds > 0) return;
+    if (this.#running || this.#isClosed || (this.#holds > 0 && this.#requested !== 'prompt')) return;
     const routineMs = Math.max(DELAY_MS, this.#earliestMs - this.#clock.monotonicMs());
     const delayMs = this.#requested === 'prompt' ? PROMPT_DELAY_MS : routineMs;
     this.#cancelTimer ??= this.#clock.schedule(delayMs, () => this.#start());
@@ -45,7 +45,7 @@ export class BackgroundSaver {
     await this.#running?.ended;
   }
 
-  /** Cancels a running save, and starts none until the result is called. */
+  /** Cancels a running save, and starts no routine one until the result is called. */
   hold(): Cancel {
     this.#holds++;
     void this.interrupt();

@@ -30,6 +30,8 @@ export class CurrentRun {
   #path: string | undefined;
   /** The version that was last written whole, with the size and the time of its file. */
   #written: string | undefined;
+  /** The run's version and its text without the words, at the last edit. */
+  #edited: string | undefined;
 
   /** @param onChange Called after each change of the state. */
   constructor(
@@ -82,6 +84,21 @@ export class CurrentRun {
     const lab = this.#lab;
     const origin = this.kind === 'sandbox' ? lab.rerun?.plan.origin : undefined;
     return { ...readRunText(lab, this.kind, lab.demo), ...(origin && { origin }) };
+  }
+
+  /**
+   * Stores the text, and returns true if the steps that it is about must be saved too. That is so after every edit, unless only words
+   * have changed since the previous one. Typing therefore causes one save, however large the run is.
+   * @throws The disk's error.
+   */
+  storeText(): boolean {
+    const text = this.readText();
+    if (!this.#files.writeText(this.choosePath(), text)) return false;
+    const previous = this.#edited;
+    this.#edited =
+      readRunVersion(this.#lab) +
+      JSON.stringify(text, (_, value) => (typeof value === 'string' ? '' : value));
+    return this.#edited !== previous;
   }
 
   /** Calls a function that stores all steps so far, and sets the state by its result. */

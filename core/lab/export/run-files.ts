@@ -9,7 +9,7 @@ import { RECORDED_RUN } from '#core/lab-api/recorded-run-schema.ts';
 import { DEMO_ENDINGS, listDrawnTopics, nameRun } from '#core/lab-api/run-name.ts';
 import { MOMENT_TEXT, RUN_ORIGIN, STORY_TEXT } from '#core/lab-api/story-schema.ts';
 import { type NameSample, SAVED_BYTES_MAX, type SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
-import { getPinKey, hasText, type Note, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import { hasText, type Note, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { describeArchive } from '#core/snapshot/archive/read-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
@@ -215,12 +215,12 @@ export class RunFiles {
     }));
   }
 
-  /** Stores the latest text of an unfinished run, and returns true if it has a new note. @throws The disk's error. */
+  /** Stores the latest text of an unfinished run, and returns true if it has changed. @throws The disk's error. */
   writeText(path: string, text: RunText): boolean {
     const store = this.#openText(path);
-    const pins = new Set(store.read(TEXT_KEY, RUN_TEXT)?.notes.map(getPinKey));
-    if (JSON.stringify(text) !== JSON.stringify(store.peek(TEXT_KEY))) store.write(TEXT_KEY, text);
-    return text.notes.some((note) => !pins.has(getPinKey(note)));
+    const isChanged = JSON.stringify(text) !== JSON.stringify(store.peek(TEXT_KEY));
+    if (isChanged) store.write(TEXT_KEY, text);
+    return isChanged;
   }
 
   #openText(path: string): StateStore {

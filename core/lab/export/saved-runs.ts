@@ -215,19 +215,18 @@ export class SavedRuns {
       });
   }
 
-  /** Postpones background saves until the result is called, because they would disturb a measurement. */
+  /** Postpones routine background saves until the result is called, because they would disturb a measurement. */
   holdBackgroundSaves(): Cancel {
     return this.#background.hold();
   }
 
-  /** Stores the text of the runs in progress, so that a kill cannot lose it. Call it after a draft has changed. @throws The disk's error. */
+  /** Saves the text of the runs in progress with its steps, so that a kill cannot lose it. Call it after a draft has changed. @throws The disk's error. */
   saveText(): void {
     if (this.#lab.isStopped) return;
     for (const run of this.#runs) {
       if (run.state === 'unused') run.state = 'annotated';
       if (run.path === undefined && !this.#isWorthSaving(run)) continue;
-      // A new note needs its step in the file. Typing in that note stores only the text, however large the run is.
-      if (this.files.writeText(run.choosePath(), run.readText())) this.#background.request('prompt');
+      if (run.storeText()) this.#background.request('prompt');
     }
   }
 

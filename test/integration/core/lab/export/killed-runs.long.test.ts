@@ -210,6 +210,30 @@ test('saves the step of a new note at once, and nothing more while the user type
   }
 });
 
+test.each([
+  ['a title', { title: 'Zombie fencing' }],
+  ['a description', { description: 'For week 2' }],
+  ['a kept question', { questions: [{ topic: USED_TOPIC, settings: [], transactionVersion: 1 as const }] }],
+])('saves the steps before %s at once, also during a comparison', async (_, text) => {
+  const driver = await start();
+  const { sim, user } = driver;
+  const producer = await user.startProducer();
+  await waitForSave(driver);
+  for (const isComparing of [false, true]) {
+    await user.killAndRestart(producer);
+    if (isComparing) sim.lab.savedRuns?.holdBackgroundSaves();
+    await write(driver, { ...text, ...(isComparing && { title: 'Zombie fencing, again' }) });
+    await sim.settle(sleep(sim.lab.clock, 500));
+    const next = await launch(kill(driver));
+    const run = await next.open(requireNonNull((await list(next)).runs[0], 'a saved run').path);
+    const { steps } = sim.lab.recorder.read();
+    expect(await next.calls['experiments.read'](run)).toMatchObject({
+      experiment: { steps: steps.map(({ call }) => ({ call })) },
+    });
+    expect((await list(next)).notices).toEqual([]);
+  }
+});
+
 test.each(['some', 'none'])('moves the notes of lost steps to the end, if %s were saved', async (saved) => {
   const driver = await start();
   const { sim, user } = driver;
