@@ -1,10 +1,13 @@
 /** `fencepost what-if`: prints the answers to the questions about a log snapshot's experiment, or a kill at every moment. */
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { describeError } from '#core/base/message.ts';
 import { listQuestions } from '#core/lab/commands/list-questions.ts';
 import { answerWhatIf, type WhatIfAnswer } from '#core/lab/result/ask.ts';
 import { nameMoment } from '#core/lab/result/kill-table.ts';
+import { inBoth } from '#core/lab/result/result-text.ts';
 import type { AnswerView } from '#core/lab-api/experiment/experiment-contract.ts';
-import type { TitledQuestion } from '#core/lab-api/experiment/what-if.ts';
+import { type TitledQuestion, toQuestionKey } from '#core/lab-api/experiment/what-if.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
 import { EXIT_INCOMPLETE, EXIT_OK, printLine, UsageError } from './command.ts';
 import { openExperiment, withExperimentLab } from './open-experiment.ts';
 
@@ -29,9 +32,15 @@ export function runWhatIf(file: string, { kill, json }: WhatIfArguments): Promis
       const part = await list(topic);
       if ('questions' in part) all.push(...part.questions);
     }
+    const listed = new Set(all.map(({ question }) => toQuestionKey(question)));
+    const unlisted = (text.questions ?? []).flatMap((question, index) =>
+      listed.has(toQuestionKey(question))
+        ? []
+        : { question, title: inBoth(() => `Kept question ${index + 1}`) },
+    );
     const answers: (TitledQuestion & WhatIfAnswer)[] = [];
-    for (const asked of kill === undefined ? all : [findKill(all, kill)]) {
-      const answer = await answerWhatIf(lab, found, asked.question, { signal });
+    for (const asked of kill === undefined ? [...all, ...unlisted] : [findKill(all, kill)]) {
+      const answer = await answerWhatIf(lab, found, asked.question, { signal }).catch(toUnanswered);
       answers.push({ ...asked, ...answer });
       if (json) continue;
       if (answers.length > 1) printLine('');
@@ -45,6 +54,12 @@ export function runWhatIf(file: string, { kill, json }: WhatIfArguments): Promis
       );
     return answers.some(({ verdict }) => verdict === 'incomplete') ? EXIT_INCOMPLETE : EXIT_OK;
   });
+}
+
+/** Returns the reason why a question does not apply as its answer. */
+function toUnanswered(error: unknown): WhatIfAnswer {
+  if (!(error instanceof LabError) || error.failure.code !== 'BAD_INPUT') throw error;
+  return { view: { failure: describeError(error) }, verdict: 'incomplete' };
 }
 
 /** A letter can come again in a later recipe, whose producer is then meant. */

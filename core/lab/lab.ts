@@ -65,7 +65,7 @@ import { FrameStore, IDLE_FRAMES_MAX } from './recording/frames/frame-store.ts';
 import { createPresentState } from './recording/lab-state.ts';
 import { listRecordedEvents } from './recording/recording.ts';
 import { StateReporter } from './recording/state-reporter.ts';
-import type { Rerun, RerunPlan, Simulator } from './result/rerun.ts';
+import { type Rerun, type RerunPlan, type Simulator, withSignal } from './result/rerun.ts';
 import { Comparisons } from './runs/compare/comparisons.ts';
 import { Demo } from './runs/demo/demo.ts';
 import type { LabContext } from './runs/lab-context.ts';
@@ -250,6 +250,8 @@ export class Lab implements LabContext {
   readonly #diskReserve: LabOptions['diskReserve'];
   /** Cleanup actions that run when the lab stops: event subscriptions and the data directory's lock. */
   readonly scope = new Scope();
+  /** Cancels the simulations that are running when the lab is emptied or stopped. */
+  #simulations = new AbortController();
   #stopped: Promise<void> | undefined;
 
   /** Returns the broker count that a data directory was created with, or undefined if it is new or unreadable. */
@@ -376,7 +378,7 @@ export class Lab implements LabContext {
     this.faults = this.#createFaults();
     this.snapshots = snapshotPlatform && new SnapshotService(this, snapshotPlatform);
     this.searches = options.searches;
-    this.simulate = options.simulate;
+    this.simulate = options.simulate && withSignal(options.simulate, () => this.#simulations.signal);
     this.history = history;
     this.#tracker = new InstanceTracker(
       history,
@@ -512,6 +514,7 @@ export class Lab implements LabContext {
 
   async #stop(): Promise<void> {
     this.recorder.close();
+    this.#simulations.abort();
     if (this.savedRuns) {
       // The kills and the shutdown that follow are not part of the user's run.
       this.stateReporter.catchUp();
@@ -559,6 +562,8 @@ export class Lab implements LabContext {
    */
   async empty(beforeDeletion: () => void): Promise<void> {
     this.rerun?.stop();
+    this.#simulations.abort();
+    this.#simulations = new AbortController();
     // On a full disk, the sandbox's producers would use up the released space.
     await this.processes.clear('sandbox');
     await this.comparisons.clear();

@@ -1,5 +1,7 @@
+import { countRecordBytes } from '../records/record-list.ts';
+import type { ProducerSettings, RecordTemplate } from '../views/lab-views.ts';
 import { EXPERIMENT_LIMITS, type Experiment, type ExperimentStep } from './experiment.ts';
-import { findStepList, listClients } from './experiment-clients.ts';
+import { findStepList, listActors, listClients } from './experiment-clients.ts';
 
 /** Returns true if running an experiment stays within `EXPERIMENT_LIMITS`. What a step removes again still counts. */
 export function isWithinLimits({ steps, base }: Experiment): boolean {
@@ -11,7 +13,7 @@ export function isWithinLimits({ steps, base }: Experiment): boolean {
       call === 'sandbox.load' ? input.producers.length : Number(STARTS_CLIENT.test(call)),
     ),
     partitions: countPartitions(steps),
-    records: countRecords(steps),
+    ...countSent(steps),
     lists: new Set(steps.flatMap((step) => findStepList(step)?.id ?? [])).size,
   };
   return Object.entries(EXPERIMENT_LIMITS).every(([name, max]) => totals[name as keyof typeof totals] <= max);
@@ -38,24 +40,49 @@ function countPartitions(steps: readonly ExperimentStep[]): number {
   });
 }
 
-function countRecords(steps: readonly ExperimentStep[]): number {
+/** Returns what decides the size of a producer's Sends. A list counts no bytes, because it has a limit of its own. */
+function toSender({
+  transactionalId,
+  recordsPerTransaction,
+  transactionsPerSecond,
+  template,
+}: ProducerSettings) {
+  const isAuto = transactionsPerSecond > 0;
+  return { transactionalId, count: recordsPerTransaction, recordBytes: countPatternBytes(template), isAuto };
+}
+
+const countPatternBytes = (template?: RecordTemplate) => (template ? countRecordBytes(template) : 0);
+
+/** An auto-send has no end, so it counts only the bytes of one Send for each step of its producer. */
+function countSent(steps: readonly ExperimentStep[]): { records: number; bytes: number } {
   const started = listClients(steps);
-  const clients = new Map<string, { transactionalId: string | null; recordsPerTransaction: number }>();
-  return sum([...steps.entries()], ([index, { call, input }]) => {
-    for (const each of started.filter((client) => client.index === index)) {
-      const first = call === 'producers.startSecondInstance' ? clients.get(input.process) : undefined;
-      clients.set(each.process, { ...(first ?? each.settings) });
-    }
-    if (call === 'producers.configure') clients.set(input.process, { ...input.settings });
-    if (call === 'producers.setRecords' && input.count !== undefined) {
-      const own = clients.get(input.process);
-      if (own) own.recordsPerTransaction = input.count;
-      // The count also applies to the producer's other instances.
-      for (const each of own?.transactionalId ? clients.values() : [])
-        if (each.transactionalId === own?.transactionalId)
-          each.recordsPerTransaction = Math.max(input.count, each.recordsPerTransaction);
+  const senders = new Map<string, ReturnType<typeof toSender>>();
+  const sent = { records: 0, bytes: 0 };
+  for (const [index, step] of steps.entries()) {
+    const { call, input } = step;
+    const [actor = ''] = listActors(step);
+    const own = senders.get(actor);
+    for (const { process, settings } of started.filter((client) => client.index === index))
+      senders.set(process, own && call === 'producers.startSecondInstance' ? { ...own } : toSender(settings));
+    if (own && call === 'producers.configure')
+      Object.assign(own, toSender(input.settings), { recordBytes: own.recordBytes });
+    if (own && call === 'producers.startAuto') own.isAuto = true;
+    if (own && call === 'producers.setRecords') {
+      const { records, count } = input;
+      own.count = count ?? own.count;
+      if (records) own.recordBytes = countPatternBytes('template' in records ? records.template : undefined);
+      // The edit also applies to the producer's other instances.
+      for (const each of own.transactionalId ? senders.values() : [])
+        if (each.transactionalId === own.transactionalId) {
+          each.count = Math.max(count ?? 0, each.count);
+          each.recordBytes = Math.max(own.recordBytes, each.recordBytes);
+        }
     }
     const isSend = call === 'producers.send' || call === 'producers.killInTransaction';
-    return isSend ? (clients.get(input.process)?.recordsPerTransaction ?? 0) : 0;
-  });
+    for (const sender of [actor, ...step.started].flatMap((process) => senders.get(process) ?? [])) {
+      if (isSend) sent.records += sender.count;
+      if (isSend || sender.isAuto) sent.bytes += sender.count * sender.recordBytes;
+    }
+  }
+  return sent;
 }

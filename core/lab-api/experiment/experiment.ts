@@ -5,8 +5,15 @@ import { integerBetween, OFFSET_MAX, topic } from '../common-schemas.ts';
 import { BROKER_COUNTS } from '../views/lab-views.ts';
 import { letter, messageRef, STEP_INPUTS, type StepAction, settingFields } from './step-inputs.ts';
 
-/** The limits of an experiment that is run again. `records` counts those of Send, and `lists` the distinct lists of records. */
-export const EXPERIMENT_LIMITS = { steps: 500, clients: 100, partitions: 2000, records: 200_000, lists: 20 };
+/** The limits of an experiment that is run again. `records` counts those of Send, `bytes` what patterns send, and `lists` the distinct lists. */
+export const EXPERIMENT_LIMITS = {
+  steps: 500,
+  clients: 100,
+  partitions: 2000,
+  records: 200_000,
+  bytes: 2 ** 30,
+  lists: 20,
+};
 /** The number of records that an outcome names in each of its rows. */
 export const OUTCOME_LABELS_MAX = 5;
 /** The limit of each list in a step. */

@@ -138,6 +138,7 @@ export const labMessage = defineMessages({
   'lab.rerun.cutList': 'This run needs records that the original never sent, and that its export left out.',
   'lab.rerun.overfull': 'The logs of the run exceeded 1 GiB, so its clients were stopped.',
   'lab.rerun.tooLong': 'The simulation took more than {seconds} seconds of CPU time.',
+  'lab.rerun.outOfMemory': 'The simulation needed more than {gib} GiB of memory.',
   'lab.rerun.exited': 'The process of the simulation ended unexpectedly ({status}).',
   'lab.rerun.stalled': 'The clients were still waiting long after the step had ended in the recording.',
   'lab.whatIf.notApplicable': 'The experiment lacks a client, a topic or a step that the question is about.',

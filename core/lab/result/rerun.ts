@@ -74,6 +74,15 @@ export interface Simulator {
   (question: Question, control?: TaskControl): Promise<Answer | Failure>;
 }
 
+/** Returns a simulator whose work is also cancelled by the signal that `getSignal` returns when that work begins. */
+export function withSignal(simulate: Simulator, getSignal: () => AbortSignal): Simulator {
+  return ((question: Question, { signal, ...control }: TaskControl = {}) =>
+    simulate(question, {
+      ...control,
+      signal: AbortSignal.any([getSignal(), signal ?? []].flat()),
+    })) as Simulator;
+}
+
 /** A note of the original run. */
 export interface StepNote {
   readonly number: number;

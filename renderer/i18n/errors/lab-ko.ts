@@ -137,6 +137,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rerun.cutList': '이번 실행에는 원래 실행이 보내지 않아 내보낼 때 빠진 레코드가 필요합니다.',
   'lab.rerun.overfull': '실행의 로그가 1 GiB를 넘어 클라이언트를 중지했습니다.',
   'lab.rerun.tooLong': '시뮬레이션에 CPU 시간이 {seconds}초 넘게 들었습니다.',
+  'lab.rerun.outOfMemory': '시뮬레이션에 메모리가 {gib} GiB 넘게 필요했습니다.',
   'lab.rerun.exited': '시뮬레이션 프로세스가 예기치 않게 종료되었습니다({status}).',
   'lab.rerun.stalled':
     '기록에서 이 단계가 끝난 시점이 한참 지났는데도 클라이언트가 계속 기다리고 있었습니다.',

@@ -95,7 +95,8 @@ const en = {
     'The steps were not exported with this log snapshot. Ask its author to export the whole run.',
   'missing.invalid':
     'This run has a step that is invalid, or that only a later version of Fencepost supports.',
-  'missing.tooLarge': 'This run has too many steps, clients, partitions or records to run again.',
+  'missing.tooLarge':
+    'This run has too many steps, clients, partitions or records to run again, or it sends more than 1 GiB.',
   'missing.remote':
     'Steps on a remote cluster are not recorded. Use the built-in brokers to run an experiment again.',
 };
@@ -194,7 +195,8 @@ const ko: Record<ExperimentTextKey, string> = {
   'missing.unexported':
     '이 로그 스냅샷에는 단계가 포함되지 않았습니다. 작성자에게 실행 전체를 내보내 달라고 요청하세요.',
   'missing.invalid': '올바르지 않거나 더 새로운 버전의 Fencepost에서만 지원하는 단계가 있습니다.',
-  'missing.tooLarge': '단계, 클라이언트, 파티션 또는 레코드가 너무 많아 다시 실행할 수 없습니다.',
+  'missing.tooLarge':
+    '단계, 클라이언트, 파티션 또는 레코드가 너무 많거나 보내는 데이터가 1 GiB를 넘어 다시 실행할 수 없습니다.',
   'missing.remote':
     '원격 클러스터에서 한 조작은 기록되지 않습니다. 실험을 다시 실행하려면 내장 브로커를 사용하세요.',
 };

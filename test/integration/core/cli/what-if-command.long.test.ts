@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { A, startShop } from '../../../support/lab/shop-lab.ts';
+import { readEntries, writeEntries } from '../../../support/snapshot/edit-archive.ts';
 import { runCli } from '../../../support/system/cli.ts';
 import { fixturePath } from '../../../support/system/files.ts';
 
@@ -37,6 +38,24 @@ it('prints the kill table, and rejects a letter that is not a producer’s', asy
   });
   const { status, err } = await runCli('what-if', file, '--kill', 'B');
   expect([status, err]).toEqual([2, expect.stringContaining('The experiment has: A')]);
+});
+
+it('reports a kept question that does not apply, and exits with 3', async () => {
+  const file = await exportSend();
+  const entries = await readEntries(file);
+  const questions = [{ topic: 'shop.orders', settings: [{ process: 'Z', key: 'acks', value: '1' }] }];
+  const story = { ...JSON.parse(String(entries.get('story.json'))), questions };
+  writeEntries(file, entries.set('story.json', Buffer.from(JSON.stringify(story))));
+  const { status, out } = await runCli('what-if', file, '--json');
+  expect([status, JSON.parse(out).questions.at(-1)]).toEqual([
+    3,
+    {
+      change: 'Kept question 1',
+      topic: 'shop.orders',
+      verdict: 'incomplete',
+      answer: expect.stringContaining('The experiment lacks a client'),
+    },
+  ]);
 });
 
 it('exits with 3 for a file without an experiment', async () => {

@@ -479,6 +479,12 @@ describe('an edited file', () => {
     if (text === undefined) entries.delete(name);
     else entries.set(name, Buffer.from(text));
   };
+  const withPattern = (template: object, call: string, count: number) => (entries: Entries) => {
+    const records = { template: { key: null, value: null, headers: [], ...template } };
+    append(1, 'producers.setRecords', { process: 'A', records, count: 10_000 })(entries);
+    append(count, call, { process: 'A' })(entries);
+  };
+  const headers = Array(100).fill({ key: 'trace', value: 'x'.repeat(9_000) });
   const withSteps = (text: string) => replace('"steps":[', `"steps":[${text}`);
   const EDITS = {
     invalid: {
@@ -506,6 +512,9 @@ describe('an edited file', () => {
         append(1, 'producers.setRecords', { process: 'A', count: 10_000 })(entries);
         append(21, 'producers.send', { process: 'A' })(entries);
       },
+      'large values': withPattern({ value: '주'.repeat(20_000) }, 'producers.send', 2),
+      'large headers': withPattern({ headers }, 'producers.send', 1),
+      'an auto-send of large headers': withPattern({ headers }, 'producers.startAuto', 1),
     },
   };
 
