@@ -51,19 +51,19 @@ export interface KillMoment extends Omit<KillChoice, 'resends'> {
 /** Returns the stored copies of some sends, in the order of those. */
 function listCopies({ topics }: RunResult, sends: readonly Send[]): readonly ResultCopy[] {
   const copies = topics.flatMap(({ records }) => records.flatMap((record) => record.copies));
-  const bySender = Map.groupBy(copies, ({ sender }) => sender);
-  return sends.flatMap((send) => bySender.get(send) ?? []);
+  const bySender = Map.groupBy(copies, ({ sender }) => sender?.record);
+  return sends.flatMap(({ record }) => bySender.get(record) ?? []);
 }
 
 /** Compares what a trial delivers with what was sent without a kill. */
 export function measureHarm({ result, sends }: KillTrial, whole: KillTrial): Harm {
   const excess = new Map<string, number>();
-  const add = ({ record: { topic, origin, keyCrc } }: Send, count: number) => {
+  const add = ({ record: { topic, origin, keyCrc } }: Pick<Send, 'record'>, count: number) => {
     const id = JSON.stringify([topic, origin ?? keyCrc]);
     excess.set(id, (excess.get(id) ?? 0) + count);
   };
   for (const send of whole.sends) add(send, -1);
-  for (const { sender } of listCopies(result, sends).filter(isDeliverable)) add(sender as Send, 1);
+  for (const { sender } of listCopies(result, sends).filter(isDeliverable)) if (sender) add(sender, 1);
   const sum = (sign: number) =>
     [...excess.values()].reduce((total, count) => total + Math.max(0, sign * count), 0);
   return { duplicates: sum(1), missing: sum(-1) };

@@ -71,7 +71,8 @@ export async function readResult(
       const copy = {
         record,
         partition,
-        sender,
+        // A `Send` would keep the whole lab in memory while the next run is simulated.
+        sender: sender && { record: sender.record, launch: sender.launch[0]?.record, index: sender.index },
         ...(state ?? { status: 'plain', isWaiting: false, isEndedLate: false }),
       } as const;
       copies.set(slot, copy);

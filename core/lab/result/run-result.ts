@@ -25,8 +25,10 @@ export interface ResultCopy {
   readonly isWaiting: boolean;
   /** True if an EndTxn request of an earlier transaction ended its own, which transaction version 2 prevents. */
   readonly isEndedLate: boolean;
-  /** The OS process that sent it, and the number of records that this had sent before. */
-  readonly sender: { readonly launch: object; readonly index: number } | undefined;
+  /** What was sent, the first record of the OS process that sent it, and the number of records that this had sent before. */
+  readonly sender:
+    | { readonly record: SentRecord; readonly launch: SentRecord | undefined; readonly index: number }
+    | undefined;
 }
 
 /** A consumer group that read a topic. */
