@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+
 /**
  * Entry point of the `fencepost` CLI. Output and exit statuses are a stable interface for scripts: 0 for success, 1 for
  * an error or a failed check, 2 for a usage error. Errors are a single line on stderr.
@@ -12,6 +13,7 @@ import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { CLIENT_PROFILES } from '#core/config/client/client-profile.ts';
 import { addLabOptions, createProfileOption, readLabArguments } from '#core/host/lab-options.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
+import { parseIsoTime } from '#core/lab-api/parse-iso-time.ts';
 import { LIST_FORMS } from '#core/lab-api/records/record-list.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
 import packageJson from '../../package.json' with { type: 'json' };
@@ -361,11 +363,11 @@ function collectParts(value: string, previous: readonly string[]): readonly stri
   return [...previous, value];
 }
 
-/** Parses a date string or a number of milliseconds into epoch ms. */
+/** Parses an ISO date or a number of milliseconds into epoch ms. */
 function parseTime(text: string): number {
-  const ms = /^[0-9]{1,15}$/.test(text) ? Number(text) : Date.parse(text);
-  if (Number.isNaN(ms))
-    throw new InvalidArgumentError('Expected a time like 2026-11-30T20:50:01Z, or epoch milliseconds.');
+  const ms = /^[0-9]{1,15}$/.test(text) ? Number(text) : parseIsoTime(text);
+  if (ms === undefined)
+    throw new InvalidArgumentError('Expected a valid time like 2026-11-30T20:50:01Z, or epoch milliseconds.');
   return ms;
 }
 

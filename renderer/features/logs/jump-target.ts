@@ -1,3 +1,4 @@
+import { parseIsoTime } from '#core/lab-api/parse-iso-time.ts';
 import { formatDateTime } from '../../i18n/format-units.ts';
 
 /** An offset or a timestamp to jump to. */
@@ -14,12 +15,11 @@ export function parseJump(text: string, dayMs?: number): JumpTarget | undefined 
   const trimmed = (dayMs === undefined ? text : addDate(text, dayMs)).trim();
   if (/^\d{1,15}$/.test(trimmed)) return { kind: 'offset', offset: Number(trimmed) };
   if (/^@\d{1,15}$/.test(trimmed)) return { kind: 'time', timestampMs: Number(trimmed.slice(1)) };
-  if (!/^\d{4}-\d{2}-\d{2}/.test(trimmed)) return undefined;
   // Append midnight to a date without a time, which `Date.parse` would otherwise read as UTC instead of local time.
   const iso =
     trimmed.length === 10 ? `${trimmed}T00:00` : trimmed.replace(/ +/, 'T').replace(/T(\d:)/, 'T0$1');
-  const timestampMs = Date.parse(iso);
-  return Number.isNaN(timestampMs) || timestampMs < 0 ? undefined : { kind: 'time', timestampMs };
+  const timestampMs = parseIsoTime(iso) ?? -1;
+  return timestampMs < 0 ? undefined : { kind: 'time', timestampMs };
 }
 
 /** Puts the local date of a timestamp before a clock time such as `9:05`. Returns any other text unchanged. */

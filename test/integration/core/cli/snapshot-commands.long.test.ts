@@ -150,6 +150,10 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
       ),
     ];
     expect(parseTopics(none.out)).toEqual([]);
+    for (const time of ['2026-02-30T00:00:00Z', 'Feb 30 2026'])
+      expect(JSON.stringify(await fencepost('export', ...args, '--out', out, '--to', time))).toContain(
+        'Expected a valid time',
+      );
     const to = new Date(last).toISOString();
     const all = await fencepost('export', ...args, '--out', out, '--to', to, '--part', 'logs');
     expect(parseTopics(all.out)).toContain('orders');

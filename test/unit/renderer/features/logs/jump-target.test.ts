@@ -34,6 +34,14 @@ describe('jump targets', () => {
     expect(parseJump('03:39')).toBeUndefined();
   });
 
+  it.each(['2026-02-30', '2026-02-29 09:00', '2026-04-31T00:00:00Z', '2026-11-301'])(
+    'rejects the date %j',
+    (text) => {
+      expect(parseJump(text)).toBeUndefined();
+      expect(parseJump(text.replace(/^2026-..-\d+/, '2028-02-29'))).toBeDefined();
+    },
+  );
+
   it.each(['', 'yesterday', '-1', '2026-13-45', '1.5', '@'])('rejects %j', (text) => {
     expect(parseJump(text)).toBeUndefined();
   });
