@@ -63,6 +63,8 @@ export function nameRun(story: Story | null): RunName {
   const moments = steps
     .flatMap(({ narration }) => (narration.kind === 'moment' ? narration : []))
     .filter(({ name, values }) => name === 'zombie' || values['abortEpoch'] !== 'none')
+    // The background cleaner also compacts what an earlier visit, or the author of a continued log snapshot, has left.
+    .filter(({ name, values }) => name !== 'compacted' || values['isRequested'] === 'true')
     .filter(({ values }) => values['workspace'] !== 'demo' && !HARMLESS_CHANGES.includes(values['change']));
   const [main] = NAMING_MOMENTS.flatMap(
     (names) => moments.findLast(({ name }) => names.includes(name)) ?? [],

@@ -109,6 +109,7 @@ export function narrateCleanup({ partition, cleanup }: Entry<'cleanupCompleted'>
   const isRetentionLimited = retention && !effect && (retention.limit !== 'suspended' || !compaction);
   const values = {
     ...effect?.values,
+    isRequested: 'true',
     partition: name,
     ...(isCompactionLimited && {
       compactionLimit: compaction.limit,
