@@ -41,6 +41,7 @@ import {
   metadata,
   name,
   nullable,
+  ofContents,
   oneOf,
   optional,
   preview,
@@ -394,6 +395,8 @@ const DIRECT_EVENTS = {
       coordinatorEpoch: integer,
       /** Absent in older log snapshots. */
       leaderEpoch: optional(integer),
+      /** As stored (epoch ms). Version 0.11.0 and earlier did not record it. */
+      maxTimestamp: ofContents(decimal),
       highWatermark: integer,
       lastStableOffset: integer,
       logEndOffset: integer,

@@ -31,7 +31,7 @@ export const corruptionMessage = /* @__PURE__ */ defineMessages({
   'lab.corruption.trailingBytes': '{size} trailing bytes are not a complete batch',
   'search.unreadableBatch': 'the batch at offset {offset} is malformed or too large to search',
   'search.changedLog':
-    'compaction or deletion has since changed the log at offset {offset}, so only the records that remain were searched',
+    'the batch at offset {offset} has since lost records, so only the records that remain were searched. Logs shows what removed them',
   'lab.side.cannotRead': 'it cannot be read: {reason}',
   'lab.side.missing': 'the file is missing',
   'lab.side.missingAborted':

@@ -1,5 +1,6 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { findFirstIndex } from '#core/base/find-first-index.ts';
+import type { RemovalCause } from '#core/base/removal-cause.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { addSequence } from '#core/protocol/records/sequence.ts';
@@ -37,6 +38,15 @@ export type ProducerStates = {
 
 /** The producer state of a batch without a PID. */
 export const NO_PRODUCER_STATES: ProducerStates = { producers: [], omittedProducers: 0 };
+
+/** An operation that removed the leader's records from `fromOffset` up to `endOffset`, or for compaction some of them. */
+interface Removal {
+  readonly seq: Seq;
+  readonly cause: RemovalCause;
+  readonly fromOffset: number;
+  readonly endOffset: number;
+}
+
 const UNKNOWN_OFFSETS: Offsets = {
   logStartOffset: null,
   logEndOffset: null,
@@ -157,6 +167,8 @@ export class Partition implements TopicPartition {
   readonly skippedSeq = new Timeline<Seq>();
   /** The latest cleaning round of each replica, by node ID; undefined is the only broker. */
   readonly compactions = new TimelineMap<number | undefined, EventPayload<'log.cleaned'>>();
+  /** Oldest first. */
+  readonly removals: Removal[] = [];
   /** Every retained copy in order of appending, including those that were lost. */
   readonly copies: Copy[] = [];
   /** By node ID; undefined is the only broker. */
@@ -196,11 +208,12 @@ export class Partition implements TopicPartition {
     if (lastOffset < (replica?.getOffsets(at).logStartOffset ?? 0)) return false;
     const { effect, endOffset = 0 } = this.findCompaction(at, replica) ?? {};
     if (effect === undefined || offset < effect.fromOffset || lastOffset >= endOffset) return true;
-    const batch = effect.batches.find((each) => each.baseOffset <= lastOffset && each.lastOffset >= offset);
-    if (batch === undefined) return false;
-    return (
-      batch.recordCount > batch.offsets.length ||
-      batch.offsets.some((each) => each >= offset && each <= lastOffset)
+    return effect.batches.some(
+      (batch) =>
+        batch.baseOffset <= lastOffset &&
+        batch.lastOffset >= offset &&
+        (batch.recordCount > batch.offsets.length ||
+          batch.offsets.some((each) => each >= offset && each <= lastOffset)),
     );
   }
 
@@ -274,6 +287,7 @@ export class Partition implements TopicPartition {
 
   trim(firstSeq: Seq): void {
     trimList(this.copies, firstSeq, KEPT_COPIES);
+    trimList(this.removals, firstSeq);
     for (const part of [
       this.leadership,
       this.committedOffset,

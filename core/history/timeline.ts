@@ -70,6 +70,11 @@ export class TimelineMap<K, V> {
     return this.#timelines.get(key)?.at(at);
   }
 
+  /** Returns all retained values of a key, oldest first. */
+  list(key: K): V[] {
+    return (this.#timelines.get(key)?.list(PRESENT) ?? []).filter((value) => value !== undefined);
+  }
+
   /** Returns the entries at a position, in the order in which their keys first appeared. */
   entries(at: Seq = PRESENT): (readonly [K, V])[] {
     return [...this.#timelines].flatMap(([key, timeline]) => {

@@ -93,9 +93,9 @@ async function searchPartition(
       continue;
     }
     const records = await readScannedRecords(batch, mayMatch);
-    if (batch.isKept) {
-      if (!head.isControl) change ??= corruptionMessage('search.changedLog', { offset: head.baseOffset });
-    } else if (records === undefined)
+    if (batch.restore && !head.isControl)
+      change ??= corruptionMessage('search.changedLog', { offset: head.baseOffset });
+    else if (records === undefined && head.count > 0)
       failure ??= corruptionMessage('search.unreadableBatch', { offset: head.baseOffset });
     for (const record of records ?? []) {
       await task.yieldIfDue();

@@ -32,8 +32,9 @@ import type {
   RecordContentsView,
   SearchView,
   TransactionRecordView,
+  UntimedRecord,
 } from '#core/inspect/views/record-views.ts';
-import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { OffsetGap, OffsetGaps, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import type { BatchTransactionView } from '#core/inspect/views/transaction-views.ts';
 import { type Call, command, query } from './call.ts';
 import { challengeContract, solutionSchema, workSchema } from './challenge-contract.ts';
@@ -310,10 +311,16 @@ export const labContract = {
       text: pipe(string(), minLength(1), maxLength(1000)),
     }),
   ).returns<SearchView>(),
-  /** Returns the offset of the first record with a timestamp at or after `timestampMs`, or null. */
+  /** Returns the offset of the first record with a timestamp at or after `timestampMs`, or null. `unknown` may be that record instead. */
   'logs.offsetForTime': query(
     object({ ...sourcePartition, timestampMs: integerBetween(0, OFFSET_MAX) }),
-  ).returns<{ readonly offset: number | null; readonly timestampMs: number }>(),
+  ).returns<{
+    readonly offset: number | null;
+    readonly timestampMs: number;
+    readonly unknown?: UntimedRecord | undefined;
+  }>(),
+  /** Scans a partition for its offset gaps and their causes. Cancellable. */
+  'logs.gaps': query(object(sourcePartition)).returns<OffsetGaps>(),
   /** Returns the annotated bytes of a batch, given its base offset, its position or both. A corrupt batch needs the position. */
   'logs.batchBytes': query(
     union([object({ ...batchOffset.entries, ...batchPosition.entries }), batchOffset, batchPosition]),

@@ -230,6 +230,7 @@ function publishAppended(
     marker: marker?.type ?? '',
     coordinatorEpoch: marker?.coordinatorEpoch ?? -1,
     leaderEpoch: batch.partitionLeaderEpoch,
+    maxTimestamp: batch.maxTimestamp,
     highWatermark: state.highWatermark,
     lastStableOffset: state.lastStableOffset,
     logEndOffset: state.logEndOffset,

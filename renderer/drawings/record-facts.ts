@@ -13,8 +13,8 @@ export function isTombstone(record: Content | null): boolean {
 }
 
 /** Returns true if a batch has since left the log, and its offsets without a record are unknown rather than offset gaps. */
-export function hasUnknownRecords({ isRemoved, records, recordCount }: BatchView): boolean {
-  return isRemoved === true && (recordCount === 0 || records.length < recordCount);
+export function hasUnknownRecords({ removedBy, records, recordCount }: BatchView): boolean {
+  return removedBy !== undefined && (recordCount === 0 || records.length < recordCount);
 }
 
 /** Returns true for the batches and the marker of a transaction that an earlier transaction's EndTxn committed. */

@@ -14,6 +14,7 @@
   import type { LaneTarget } from '../drawings/lane/lane-scene.ts';
   import { isTombstone } from '../drawings/record-facts.ts';
   import { determineVisibility } from '../drawings/record-visibility.ts';
+  import { explainRemoval } from '../i18n/format-record.ts';
   import { formatDateTime } from '../i18n/format-units.ts';
   import { useText } from '../i18n/use-text.svelte.ts';
   import Chip from '../ui/Chip.svelte';
@@ -79,7 +80,9 @@
   }
 
   function explainBatch(batch: BatchView, offset: number): string {
-    if (batch.isRemoved && batch.verdict === 'gap') return t('known.evicted');
+    const record = batch.records.find((each) => each.offset === offset);
+    const removal = explainRemoval(batch, record, text);
+    if (removal && batch.verdict === 'gap') return removal;
     const { logStartOffset: start, lastStableOffset: lso, highWatermark: hw } = lane;
     const open = findLsoBlocker(lane);
     const holder = open ? t('lane.writer', { pid: open.producerId }) : t('ui.notKnown');
@@ -88,7 +91,7 @@
       pid: batch.producerId,
     });
     const visibility = determineVisibility(batch, offset, lane);
-    return `${status} ${t(`inspector.visibility.${visibility}`, { offset, holder, start, lso, hw })}`;
+    return `${status} ${t(`inspector.visibility.${visibility}`, { offset, holder, start, lso, hw })} ${removal}`;
   }
 </script>
 

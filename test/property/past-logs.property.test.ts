@@ -1,120 +1,27 @@
-/** Checks Logs and Search at every position against the broker's own log. `LOG_SEEDS=1-200` runs more seeds. */
+/** Checks Logs, Search and the jump to a time at every position against the broker's own log. `LOG_SEEDS=1-200` runs more seeds. */
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
-import { SeededRandom } from '#core/base/seeded-random.ts';
-import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { validateRecords } from '#core/inspect/read/inspected-batch.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { buildLogRows, getRowRecord } from '../../renderer/features/logs/paging/log-rows.ts';
-import { deleteRecords } from '../support/lab/delete-records.ts';
 import { getPartitionLog } from '../support/lab/embedded-broker.ts';
+import { type LogState, LogWorkload, listLogSeeds, ORDERS } from '../support/lab/log-workload.ts';
 import { ReplayLab } from '../support/lab/replay-lab.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 
-const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['LOG_SEEDS'] ?? '1-4').split('-').map(Number);
-const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);
-const ORDERS = { topic: 'orders', partition: 0 };
-const CONFIRMED = { ...ORDERS, isConfirmed: true };
-const CONFIGS = {
-  'cleanup.policy': 'compact,delete',
-  'min.cleanable.dirty.ratio': '0',
-  'delete.retention.ms': '1000',
-};
-const STEPS = 24;
-
-/** Changes one partition at random, and remembers what was written and what the broker's log held. */
-class Workload {
-  /** The key and value of each offset, as the producer sent them. */
-  readonly written = new Map<number, { key: string; value: string | null }>();
-  /** The offsets of the records in the log after each step, by position. */
-  readonly held = new Map<number, readonly number[]>();
-  /** The offset of each transactional record's marker, and the outcome. */
-  readonly endings = new Map<number, { markerOffset: number; verdict: string }>();
-  readonly #driver: ReplayLab;
-  readonly #random: SeededRandom;
-  readonly #producers: readonly KafkaProducer[];
-  #open: number[] = [];
-
-  constructor(driver: ReplayLab, seed: number) {
-    this.#driver = driver;
-    this.#random = new SeededRandom(seed);
-    const { platform, cluster } = driver.sim.lab;
-    const create = (config: Record<string, string>) =>
-      new KafkaProducer({
-        platform,
-        config: { 'bootstrap.servers': cluster.bootstrap, 'batch.size': '200000', ...config },
-      });
-    this.#producers = [
-      create({ 'client.id': 'checkout', 'transactional.id': 'checkout-1' }),
-      create({ 'client.id': 'import', 'compression.type': 'lz4' }),
-      create({ 'client.id': 'shop', 'compression.type': 'snappy', 'enable.idempotence': 'false' }),
-    ];
-  }
-
-  get #log() {
-    return getPartitionLog(this.#driver.sim.lab, ORDERS.topic, ORDERS.partition);
-  }
-
-  async run(hasLargeBatch: boolean): Promise<void> {
-    const { lab } = this.#driver.sim;
-    await this.#producers[0]?.initTransactions();
-    for (let step = 0; step < STEPS; step++) {
-      // A page has only a slice of a batch of more than 500 records.
-      if (hasLargeBatch && step === STEPS / 2) await this.#write(1, 560, 3_000);
-      await this.#act(this.#random.nextInt(10));
-      await sleep(lab.clock, 600);
-      this.held.set(lab.bus.seq, await this.listOffsets());
-    }
-  }
-
-  /** Returns the offsets of the records that a Fetch request could now return. */
-  async listOffsets(): Promise<number[]> {
-    const offsets: number[] = [];
-    const { logStartOffset } = this.#log;
-    for (const batch of this.#log.batchesFrom(logStartOffset))
-      if (!batch.isControl) for (const { offset } of (await validateRecords(batch))()) offsets.push(offset);
-    return offsets.filter((offset) => offset >= logStartOffset);
-  }
-
-  async #act(choice: number): Promise<void> {
-    const { calls, sim } = this.#driver;
-    const { logStartOffset, logEndOffset } = this.#log;
-    if (choice < 6 || logStartOffset === logEndOffset) return this.#write(choice % 3);
-    if (choice === 6 && this.#open.length > 0) return this.#endTransaction();
-    if (choice === 7) {
-      const count = 1 + this.#random.nextInt(Math.min(12, logEndOffset - logStartOffset));
-      return deleteRecords(sim.lab, ORDERS.topic, [logStartOffset + count]);
-    }
-    await this.#write(1);
-    await calls['topics.rollSegment'](CONFIRMED);
-    await calls['topics.cleanLog'](CONFIRMED);
-  }
-
-  async #write(producerIndex: number, count = 1 + this.#random.nextInt(14), keyCount = 40): Promise<void> {
-    const producer = this.#producers[producerIndex] as KafkaProducer;
-    const isTransactional = producerIndex === 0;
-    if (isTransactional && this.#open.length === 0) producer.beginTransaction();
-    const sends = Array.from({ length: count }, async (_, index) => {
-      const key = `order-${this.#random.nextInt(keyCount)}`;
-      const value = this.#random.nextInt(10) === 0 ? null : `paid ${this.written.size + index}`;
-      const { offset } = await producer.send({ ...ORDERS, key, value });
-      this.written.set(offset, { key, value });
-      if (isTransactional) this.#open.push(offset);
-    });
-    await Promise.all(sends);
-    if (isTransactional && this.#random.nextInt(3) > 0) await this.#endTransaction();
-  }
-
-  async #endTransaction(): Promise<void> {
-    const verdict = this.#random.nextInt(3) > 0 ? 'committed' : 'aborted';
-    const markerOffset = this.#log.logEndOffset;
-    await this.#producers[0]?.[verdict === 'committed' ? 'commitTransaction' : 'abortTransaction']();
-    for (const offset of this.#open.splice(0)) this.endings.set(offset, { markerOffset, verdict });
-  }
+async function readLog({ lab }: SimLab): Promise<LogState> {
+  await sleep(lab.clock, 600);
+  const log = getPartitionLog(lab, ORDERS.topic, ORDERS.partition);
+  const { logStartOffset, logEndOffset } = log;
+  const { seq } = lab.bus;
+  const offsets: number[] = [];
+  for (const batch of log.batchesFrom(logStartOffset))
+    if (!batch.isControl) for (const { offset } of (await validateRecords(batch))()) offsets.push(offset);
+  return { seq, logStartOffset, logEndOffset, offsets: offsets.filter((each) => each >= logStartOffset) };
 }
 
-/** Returns the records that the table of Logs has at a position, and the log's end. */
+/** Returns the records and batches that the table of Logs has at a position, and the log's range. */
 async function readTable({ calls }: ReplayLab, ref: SourceRef, direction: 'up' | 'down') {
   const partition = (await calls['logs.partitions'](ref)).value.find(({ topic }) => topic === ORDERS.topic);
   const { logStartOffset: start = 0, logEndOffset: end = 0 } = partition ?? {};
@@ -128,33 +35,45 @@ async function readTable({ calls }: ReplayLab, ref: SourceRef, direction: 'up' |
     const record = row.kind === 'record' && getRowRecord(row);
     return record ? { ...record, batch: row.batch } : [];
   });
-  return { records, end };
+  return { records, batches, start, end };
 }
 
-async function expectAgreement(driver: ReplayLab, workload: Workload, ref: SourceRef): Promise<void> {
+type Table = Awaited<ReturnType<typeof readTable>>;
+
+async function expectAgreement(driver: ReplayLab, workload: LogWorkload, ref: SourceRef): Promise<void> {
   const label = JSON.stringify(ref);
-  const { records, end } = await readTable(driver, ref, (ref.at ?? 0) % 2 === 0 ? 'up' : 'down');
-  const expected = (await workload.listOffsets())
+  const table = await readTable(driver, ref, (ref.at ?? 0) % 2 === 0 ? 'up' : 'down');
+  const { records, end } = table;
+  const held = workload.held.get(ref.at ?? -1);
+  const expected = workload.remaining
     .filter((offset) => offset < end)
     .map((offset) => {
       const ending = workload.endings.get(offset);
       const verdict =
         ending && ending.markerOffset < end ? ending.verdict : expect.stringMatching(/plain|open/);
-      return { offset, ...workload.written.get(offset), verdict };
+      const { key, value } = workload.written.get(offset) ?? {};
+      return { offset, key, value, verdict };
     });
-  const present = records.filter(({ isRemoved }) => !isRemoved);
+  for (const timestampMs of held ? workload.pickTimes(held, 3) : []) {
+    const jump = await driver.calls['logs.offsetForTime']({ ...ref, ...ORDERS, timestampMs });
+    workload.checkJump(held ?? [], timestampMs, { offset: jump.offset, unknownOffset: jump.unknown?.offset });
+  }
+  const present = records.filter(({ removedBy }) => !removedBy);
   expect(
     present.map(({ offset, key, value, batch: { verdict } }) => ({ offset, key, value, verdict })),
     label,
   ).toEqual(expected);
-  for (const { offset, key, value } of records) {
-    expect({ key, value }, label).toEqual(workload.written.get(offset));
-    expect(workload.held.get(ref.at ?? -1) ?? [offset], label).toContain(offset);
+  for (const { offset, key, value, timestampMs, removedBy } of records) {
+    const time = removedBy && timestampMs < 0 ? expect.any(Number) : timestampMs;
+    expect(workload.written.get(offset), label).toEqual({ key, value, timestampMs: time });
+    expect(held ?? [offset], label).toContain(offset);
   }
   const { matches, failures } = await driver.calls['logs.search']({ ...ref, topic: null, text: 'ORDER-' });
   expect(matches, label).toMatchObject(expected);
   for (const { reason } of failures) expect(JSON.stringify(reason), label).toContain('search.changedLog');
   if (ref.at === undefined) expect(failures).toEqual([]);
+  if (held && held.length > matches.length) expect(failures, label).toHaveLength(1);
+  if (held) await expectExplained(driver, workload, ref, table, held);
   // The inspector reads the whole record of a row.
   for (const { offset, key, batch } of present.slice(0, 2)) {
     const request = { ...ref, ...ORDERS, segment: batch.segment, position: batch.position, bytesMax: 99 };
@@ -162,15 +81,72 @@ async function expectAgreement(driver: ReplayLab, workload: Workload, ref: Sourc
   }
 }
 
-test.each(SEEDS)('shows and finds the remaining records at every position of random run %i', async (seed) => {
-  const driver = new ReplayLab(await SimLab.start());
-  const { sim } = driver;
-  await driver.call('topics.create', { topic: ORDERS.topic, partitions: 1, configs: CONFIGS });
-  const changes: number[] = [];
-  sim.lab.bus.subscribe(({ seq, type }) => type.startsWith('log.') && changes.push(seq));
-  const workload = new Workload(driver, seed);
-  await sim.settle(workload.run(seed % 4 === 0));
-  const positions = [...changes, ...workload.held.keys(), undefined];
-  for (const source of [{}, await driver.open(await driver.export())])
-    for (const at of positions) await expectAgreement(driver, workload, { ...source, at });
-});
+/** Checks that a record which has left the log names the cause, and that an offset without a record has a cause or a notice. */
+async function expectExplained(
+  { calls }: ReplayLab,
+  workload: LogWorkload,
+  ref: SourceRef,
+  { records, batches, start, end }: Table,
+  held: readonly number[],
+): Promise<void> {
+  const { gaps } = await calls['logs.gaps']({ ...ref, ...ORDERS });
+  for (const offset of workload.written.keys().filter((each) => each >= start && each < end)) {
+    const label = `offset ${offset} of ${JSON.stringify(ref)}`;
+    const gap = gaps.find(({ fromOffset, toOffset }) => fromOffset <= offset && offset <= toOffset);
+    const { removedBy } =
+      records.find((record) => record.offset === offset) ??
+      batches.find(({ baseOffset, lastOffset }) => baseOffset <= offset && offset <= lastOffset) ??
+      {};
+    if (held.includes(offset)) {
+      expect(gap, label).toBeUndefined();
+      const causes = workload.removals.get(offset);
+      if (causes)
+        expect(
+          causes.filter((cause) => removedBy?.some((each) => each === cause)),
+          label,
+        ).not.toEqual([]);
+      expect(removedBy ?? [], label).not.toContain('unrecorded');
+    } else if (gap) {
+      const isAborted = workload.endings.get(offset)?.verdict === 'aborted';
+      expect(gap.cause, label).toBe(isAborted ? 'compacted-aborted' : 'compacted');
+    } else expect(removedBy, label).toBeDefined();
+  }
+}
+
+test.each(listLogSeeds('1-4'))(
+  'shows and finds the records at every position of random run %i',
+  async (seed) => {
+    const driver = new ReplayLab(await SimLab.start());
+    const { sim, calls } = driver;
+    const { platform, cluster, bus } = sim.lab;
+    const changes: number[] = [];
+    bus.subscribe(({ seq, type, data }) => {
+      if (type.startsWith('log.') && 'topic' in data && data.topic === ORDERS.topic) changes.push(seq);
+    });
+    const workload = new LogWorkload(
+      {
+        platform,
+        bootstrap: cluster.bootstrap,
+        call: (name, input) => calls[name](input as never),
+        readLog: () => readLog(sim),
+      },
+      seed,
+    );
+    await sim.settle(
+      workload.run({ steps: 24, keyCount: seed % 3 === 0 ? 6 : 40, hasLargeBatch: seed % 4 === 0 }),
+    );
+    const positions = [...changes, ...workload.held.keys()];
+    const expectAllAgree = async (source: SourceRef, all: readonly (number | undefined)[]) => {
+      for (const at of all) await expectAgreement(driver, workload, { ...source, at });
+    };
+    for (const source of [{}, await driver.open(await driver.export())])
+      await expectAllAgree(source, [...positions, undefined]);
+    if (seed % 2 === 0) {
+      await sim.settle(workload.deleteTopic());
+      return expectAllAgree({}, [...workload.held.keys()]);
+    }
+    await driver.relaunch();
+    const [saved] = (await driver.call('snapshots.listSavedRuns', null)).runs;
+    await expectAllAgree(await driver.open(saved?.path ?? ''), [...workload.held.keys()]);
+  },
+);

@@ -1,3 +1,4 @@
+import type { RemovalCause } from '#core/base/removal-cause.ts';
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
@@ -37,6 +38,13 @@ export class Partitions {
     return this.#partitions.get(partitionName(topicPartition), at);
   }
 
+  /** Like `find`, but also returns a partition that existed at the position and whose first event came later. */
+  findExisting(topicPartition: TopicPartition, at: Seq): Partition | undefined {
+    const createdSeq = this.findCreation(topicPartition.topic, at);
+    const all = this.#partitions.list(partitionName(topicPartition));
+    return this.find(topicPartition, at) ?? all.find((each) => each.createdSeq === createdSeq);
+  }
+
   /** Returns the partitions that existed at a position and that an event had concerned. */
   list(at: Seq = PRESENT): readonly Partition[] {
     return this.#partitions.entries(at).map(([, partition]) => partition);
@@ -70,8 +78,10 @@ export class Partitions {
     else if (type === 'replica.appended') this.#onReplicated(event);
     else if (type === 'replica.highWatermarkChanged') this.#onHighWatermarkChanged(event);
     else if (type === 'log.truncated' || type === 'log.recovered') this.#onTruncated(event);
-    else if (type === 'log.cleaned') this.#getOrCreate(seq, data).compactions.set(nodeId, seq, data);
+    else if (type === 'log.cleaned') this.#onCleaned(event);
     else if (type === 'log.recordsDeleted') this.#onRecordsDeleted(event);
+    else if (type === 'log.segmentsDeleted' && data.cause !== 'logStartOffset')
+      this.#addRemoval(event, 'retention');
     else if (type === 'log.startRaised')
       this.#getOrCreate(seq, data)
         .getReplica(nodeId)
@@ -88,21 +98,38 @@ export class Partitions {
     this.#deletions.clear();
   }
 
-  #onRecordsDeleted({ seq, data }: LabEvent<'log.recordsDeleted'>): void {
+  #addRemoval(
+    { seq, nodeId, data }: LabEvent<'log.cleaned' | 'log.recordsDeleted' | 'log.segmentsDeleted'>,
+    cause: RemovalCause,
+  ): void {
+    const partition = this.#getOrCreate(seq, data);
+    if (nodeId === undefined || partition.getReplica(nodeId) === partition.leader.latest)
+      partition.removals.push({ seq, cause, fromOffset: 0, endOffset: data.endOffset });
+  }
+
+  #onCleaned(event: LabEvent<'log.cleaned'>): void {
+    const { seq, nodeId, data } = event;
+    this.#getOrCreate(seq, data).compactions.set(nodeId, seq, data);
+    this.#addRemoval(event, 'compaction');
+  }
+
+  #onRecordsDeleted(event: LabEvent<'log.recordsDeleted'>): void {
+    const { seq, data } = event;
+    this.#addRemoval(event, 'deleteRecords');
     const key = `${partitionName(data)} ${this.#createdSeqs.get(data.topic)}`;
     if (data.endOffset > (this.#deletions.get(key)?.endOffset ?? 0))
       this.#deletions.set(key, { ...data, seq });
   }
 
-  #onDeleted(event: LabEvent<'topic.deleted'>): void {
-    const { seq, data } = event;
+  #onDeleted({ seq, atMs, data }: LabEvent<'topic.deleted'>): void {
     this.#createdSeqs.set(data.topic, seq, undefined);
     for (const [name, partition] of this.#partitions.entries()) {
       if (partition.topic !== data.topic) continue;
       this.#partitions.set(name, seq, undefined);
-      if (partition.copies.length > 0) this.#reportRemoval(event, partition, 0);
+      if (partition.copies.length > 0)
+        this.#add({ kind: 'copiesRemoved', seq, atMs, partition, missingFromOffset: 0 });
     }
-    this.#add({ kind: 'topicDeleted', seq, atMs: event.atMs, ...data });
+    this.#add({ kind: 'topicDeleted', seq, atMs, ...data });
   }
 
   #onChanged({ seq, atMs, data: leadership }: LabEvent<'partition.changed'>): void {
@@ -293,6 +320,7 @@ export class Partitions {
 
   #reportRemoval({ seq, atMs }: Stamp, partition: Partition, missingFromOffset: number | undefined): void {
     if (missingFromOffset === undefined) return;
+    partition.removals.push({ seq, cause: 'truncation', fromOffset: missingFromOffset, endOffset: Infinity });
     const removed = partition.copies.filter(({ append }) => append.lastOffset >= missingFromOffset);
     partition.forgetProducers(removed.map(({ append }) => append.producerId));
     this.#add({ kind: 'copiesRemoved', seq, atMs, partition, missingFromOffset });

@@ -13,6 +13,7 @@ import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
 import { readBoundedLegacyRecords } from '../read/bounded-records.ts';
 import type { PartitionFiles, SegmentFile } from '../read/partition-files.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
+import type { UntimedRecord } from '../views/record-views.ts';
 import { type LogPosition, walkBatches } from './walk-batches.ts';
 
 /** Returns the number of leading entries that match, by binary search. */
@@ -106,6 +107,8 @@ function lookupTimeIndex(
 export interface TimestampLookupResult {
   readonly offset: number;
   readonly timestampMs: number;
+  /** Set at an earlier position if a record whose time is unknown may be the result. If `offset` is that record's, `timestampMs` is −1. */
+  readonly unknown?: UntimedRecord | undefined;
 }
 
 /**

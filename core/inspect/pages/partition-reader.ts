@@ -3,7 +3,10 @@ import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { PayloadContext } from '../payload/decode-payload.ts';
+import type { ShownRecords } from '../record-views.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { BatchView } from '../views/log-views.ts';
+import type { OffsetGaps } from '../views/summary-views.ts';
 import type { TrackedBatch, TransactionStart } from './batch-view-builder.ts';
 import type { TimestampLookupResult } from './index-lookup.ts';
 import type { TransactionalBatch, TransactionOutcome } from './transaction-outcome.ts';
@@ -37,6 +40,8 @@ export interface PartitionReader extends PayloadContext {
   ): Promise<readonly TrackedBatch[]>;
   /** Returns the first record whose timestamp is at least `timestampMs`. */
   findOffsetByTimestamp(timestampMs: number, task: YieldingTask): Promise<TimestampLookupResult | undefined>;
+  /** Set at an earlier position, for which there are no files to summarise. */
+  listGaps?(task: YieldingTask): Promise<OffsetGaps>;
   /** Fills in what the partition does not store about a batch, such as its transactional ID. */
   annotate?(batch: TrackedBatch): void;
 }
@@ -59,6 +64,8 @@ export interface ScannedBatch {
    * the present batch, if any. Returns true if a loaded record belongs to both the earlier and the present log.
    */
   readonly isKept?: (offset: number) => boolean;
+  /** Set if it has lost records. Given the loaded records, returns those that it had, as far as they are known. */
+  readonly restore?: ((loaded: ShownRecords) => Pick<BatchView, 'records' | 'removedBy'>) | undefined;
   /** Returns the whole batch, or undefined if it is too large to load. */
   load(): Promise<RecordBatch | LegacyMessage | undefined>;
 }

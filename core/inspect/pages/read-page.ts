@@ -158,7 +158,7 @@ async function scanRange(reader: PartitionReader, range: ScanRange, task: Yieldi
     if (!isShown) continue;
     if (range.unit === 'records')
       Object.assign(batch, await readRecords(current, page.nextSlice, reader, task));
-    page.add(batch);
+    page.add(Object.assign(batch, current.restore?.(batch)));
   }
   return { batches: page.batches, builder, markerSegments, isAtEnd: true };
 }

@@ -8,7 +8,7 @@ const GAPS_PER_CAUSE_MAX = 1000;
 const CONTROL_CAUSES: readonly OffsetGapCause[] = ['commit-marker', 'abort-marker', 'other-control'];
 
 /** A bounded list of a partition's offset gaps. Keeps the first gaps of each cause and counts the rest. */
-class GapList {
+export class GapList {
   readonly #gaps: Mutable<OffsetGap>[] = [];
   readonly #countByCause = new Map<OffsetGapCause, number>();
   #newest: Mutable<OffsetGap> | undefined;
@@ -58,7 +58,8 @@ interface PendingGaps {
 /** The position and producer of the batch associated with a gap. */
 export type BatchReference = Omit<OffsetGap, 'fromOffset' | 'toOffset' | 'cause'>;
 
-const NO_BATCH: BatchReference = { segment: null, position: null, producerId: -1, producerEpoch: -1 };
+/** The reference of a gap that no batch explains. */
+export const NO_BATCH: BatchReference = { segment: null, position: null, producerId: -1, producerEpoch: -1 };
 
 export const ZERO_COUNTS: OffsetCounts = {
   plain: 0,

@@ -35,7 +35,7 @@ export type BatchView = {
   readonly codec: string;
   readonly isTransactional: boolean;
   readonly leaderEpoch: number;
-  /** The marker's timestamp, or the latest of the records. −1 if the batch has none or `isRemoved` is set. */
+  /** The marker's timestamp, or the latest of the records. −1 if the batch has none, or has since changed and it was not recorded. */
   readonly maxTimestampMs: number;
   readonly marker: {
     readonly type: 'COMMIT' | 'ABORT';
@@ -52,10 +52,10 @@ export type BatchView = {
   /** Aborted, but missing from the transaction index, so read_committed does not skip it. */
   readonly isAbortUnindexed?: true | undefined;
   /**
-   * Set at an earlier position if the log no longer has the batch as it was. `records` then has those that remain, and the first few
-   * others. With the status `gap`, it stands for a range of offsets about which nothing was recorded.
+   * Set at an earlier position if the batch has since lost records to one or more of these. `records` then has those that remain, and the
+   * first few others. With the status `gap`, it stands for a range of offsets about which nothing was recorded.
    */
-  readonly isRemoved?: true | undefined;
+  readonly removedBy?: RecordView['removedBy'];
   /** First offset of its transaction in this partition. */
   readonly transactionFirstOffset: number | null;
   /** The lab process that wrote it, if one did. */

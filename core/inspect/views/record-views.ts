@@ -1,5 +1,6 @@
 /** Previews and full contents of records. */
 import type { Message } from '#core/base/message.ts';
+import type { RemovalCause } from '#core/base/removal-cause.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 
 export type RecordView = {
@@ -19,9 +20,12 @@ export type RecordView = {
   /** The number of further headers, if any. */
   readonly omittedHeaders?: number;
   readonly sequence: number;
-  /** Set at an earlier position if it has since left the log. Its timestamp and sizes are then −1. */
-  readonly isRemoved?: true | undefined;
+  /** Set at an earlier position if one of these has since removed it. Its sizes are then −1, as is its time unless its batch has no other record. */
+  readonly removedBy?: readonly RemovalCause[] | undefined;
 };
+
+/** A record of an earlier position whose time is unknown, because it has since been removed. */
+export type UntimedRecord = { readonly offset: number; readonly removedBy: readonly RemovalCause[] };
 
 /** A key, value or header value, possibly truncated. */
 export type ContentView = {

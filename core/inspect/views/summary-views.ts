@@ -56,6 +56,9 @@ export type OffsetGap = {
   readonly producerEpoch: number;
 };
 
+/** The listed offset gaps of a partition, and the number of the others. */
+export type OffsetGaps = { readonly gaps: readonly OffsetGap[]; readonly omittedCount: number };
+
 /** A producer's state in a partition at the log end. */
 export type ProducerSummaryView = {
   readonly producerId: number;

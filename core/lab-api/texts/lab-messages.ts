@@ -9,6 +9,8 @@ export const labMessage = defineMessages({
   'lab.unknownCall': 'Unknown API call {call}.',
   'lab.invalidHex': 'The key {key} is not valid hexadecimal.',
   'lab.noRecord': '{partition} has no record at offset {offset}.',
+  'lab.batchChanged':
+    'The batch at offset {offset} was later rewritten or removed, so its bytes at this step are not available.',
   'lab.noBatch': 'No batch starts at offset {offset}.',
   'lab.partitionOffline': 'Cannot export {partition}, because it has no reachable leader.',
   'lab.partitionsOffline': 'Partitions without a reachable leader ({count}): {partitions}',

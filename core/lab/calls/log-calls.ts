@@ -123,18 +123,28 @@ export const LOG_QUERIES: SourceQueries<'logs'> = {
         return { segment, position: scanner.head.position, baseOffset: scanner.head.baseOffset };
       return null;
     }),
-  'logs.summary': (
-    { topic, partition, ...input },
-    { readSequenced, scanWorker },
-    { signal, onProgress = () => undefined } = {},
-  ) =>
-    readSequenced((source) =>
-      requireFiles(source, input).summarize((options) => {
-        const { result, cancel } = scanWorker.startSummary({ ...options, topic, partition }, onProgress);
-        return { result: result.finally(onAbort(signal, cancel)), cancel };
-      }),
-    ),
+  'logs.summary': (input, access, control) =>
+    access.readSequenced((source) => summarize(source, input, access, control)),
+  'logs.gaps': (input, access, control) =>
+    access.read(async (source, task) => {
+      const reader = await source.openPartition(input);
+      if (reader.listGaps) return reader.listGaps(task);
+      const [summary] = (await summarize(source, input, access, control)).partitions;
+      return { gaps: summary?.holes ?? [], omittedCount: summary?.holesLeftOut ?? 0 };
+    }, control),
 };
+
+function summarize(
+  source: LogSource,
+  { topic, partition, ...ref }: InputOf<'logs.summary'>,
+  { scanWorker }: SourceAccess,
+  { signal, onProgress = () => undefined }: TaskControl = {},
+) {
+  return requireFiles(source, ref).summarize((options) => {
+    const { result, cancel } = scanWorker.startSummary({ ...options, topic, partition }, onProgress);
+    return { result: result.finally(onAbort(signal, cancel)), cancel };
+  });
+}
 
 async function openDecoded({ loadSchemas }: SourceAccess, source: LogSource, partition: TopicPartition) {
   const schemas = await loadSchemas(source);
@@ -172,8 +182,7 @@ async function readBatchBytes(
   const { baseOffset } = input;
   for await (const { head, segment, load, isKept } of reader.scan(baseOffset, task).batches) {
     if (head.baseOffset === baseOffset) {
-      if (isKept)
-        throw labError('EVICTED', labMessage('lab.noBatch', { offset: baseOffset }), 'hint.deleted');
+      if (isKept) throw labError('EVICTED', labMessage('lab.batchChanged', { offset: baseOffset }));
       const fetched = reader.isLive || source.files === undefined ? await load() : undefined;
       const { position } = head;
       if (fetched === undefined || (source.files !== undefined && input.at === undefined))

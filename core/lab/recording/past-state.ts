@@ -108,9 +108,11 @@ function createPastLogs(
     async openPartition({ topic, partition: number }, options) {
       const partition = { topic, partition: number };
       const state = getState(partition);
-      const exists = hasLog(partition, metadata.partition(partition)?.topicId ?? '');
-      const present = exists ? await logs.openPartition(partition, options) : undefined;
-      return createPastReader({ history, isCurrent, at, partition, state, present });
+      const topicId = metadata.partition(partition)?.topicId ?? '';
+      const isDeleted = history.cluster.findTopic(topic)?.id !== topicId;
+      const present = hasLog(partition, topicId) ? await logs.openPartition(partition, options) : undefined;
+      const recorded = history.partitions.findExisting(partition, at);
+      return createPastReader({ recorded, isCurrent, isDeleted, at, topic, state, present });
     },
   };
 }

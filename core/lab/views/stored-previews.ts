@@ -36,7 +36,7 @@ export async function takeStoredPreviews<View>(
   for (const topic of topics)
     for (const lane of await listLanes(source, { topics: [topic], recordsMax, lanesMax: LANES_MAX }))
       for (const record of lane.batches.flatMap(({ records }) => records))
-        if (!record.isRemoved) stored.set(toId({ ...lane, offset: record.offset }), record);
+        if (!record.removedBy) stored.set(toId({ ...lane, offset: record.offset }), record);
   return mapRecords(view, (record) => {
     const position = positions.get(record);
     const found = position && stored.get(toId(position));

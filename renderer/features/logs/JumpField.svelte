@@ -3,6 +3,7 @@
   import Crosshair from '@lucide/svelte/icons/crosshair';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatRemoval } from '../../i18n/format-record.ts';
   import { isDate } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TextField from '../../ui/controls/TextField.svelte';
@@ -21,6 +22,12 @@
   /** A function, so that the message follows a change of language. */
   let describeError = $state<(() => string) | undefined>(undefined);
 
+  // A message is about the log at one position.
+  $effect(() => {
+    void labWindow.cursor.shown;
+    describeError = undefined;
+  });
+
   async function jump(): Promise<void> {
     if (input.trim() === '') return;
     // The table omits the date only while its rows are of one day.
@@ -32,9 +39,15 @@
     }
     if (logs.mode === 'summary') logs.mode = 'records';
     const selected = selection.current;
+    describeError = undefined;
     await labWindow.attempt(async () => {
-      const offset =
-        target.kind === 'offset' ? target.offset : await logs.findOffsetForTime(target.timestampMs);
+      const { offset, unknown } =
+        target.kind === 'offset'
+          ? { ...target, unknown: undefined }
+          : await labWindow.session.call('logs.offsetForTime', {
+              ...logs.toSourcePartition(partition),
+              timestampMs: target.timestampMs,
+            });
       if (offset === null || (await logs.jumpTo(offset)) === null) {
         const key = logs.partition?.isEndKnown ? (`jump.none.${target.kind}` as const) : 'logs.unscanned';
         describeError = () => text.t(key);
@@ -45,10 +58,12 @@
       await nextFrame();
       // The rows are on screen before this, so the user may have moved on already.
       if (selection.current !== selected) return;
-      if (batch) return selection.selectBatch(partition, batch.baseOffset, offset);
-      selection.clear();
-      const key = logs.explainMissing(offset);
-      describeError = () => text.t(key);
+      if (batch) selection.selectBatch(partition, batch.baseOffset, offset);
+      else selection.clear();
+      const key = batch ? undefined : logs.explainMissing(offset);
+      describeError = unknown
+        ? () => text.t('jump.unknown', { offset: unknown.offset, causes: formatRemoval(unknown, text) })
+        : key && (() => text.t(key));
     });
   }
 

@@ -46,9 +46,7 @@
   }
 
   const summaryAvailability = $derived(
-    !source.hasFiles || cursor.isPast
-      ? { disabled: true, title: text.t(source.hasFiles ? 'slider.presentOnly' : 'logs.remote.noSummary') }
-      : {},
+    source.hasFiles ? {} : { disabled: true, title: text.t('logs.remote.noSummary') },
   );
   const views = $derived([
     { value: 'records', label: text.t('logs.records') },

@@ -21,9 +21,9 @@ export const logsEn = {
     '{records, plural, one {# record} other {# records}}, {markers, plural, one {# marker} other {# markers}}',
   'logs.summaryMatches': '{matches, plural, one {# match} other {# matches}} in {count, number} loaded rows',
   'logs.summaryOffsets': 'log offsets {offsets}',
-  'logs.removed': 'unknown: no longer in the log, and not recorded',
+  'logs.removed': 'unknown: not recorded, and later removed by {causes}',
   'logs.noRecord':
-    'no readable record at {count, plural, one {this offset} other {these offsets}}; press Enter for details',
+    'no readable record at {count, plural, one {this offset} other {these offsets}}{hasFiles, select, true {; press Enter for details} other {}}',
   'logs.older': 'Load older',
   'logs.hexView': 'Hex view',
   'logs.remote.noSummary':
@@ -74,6 +74,7 @@ export const logsEn = {
   'logs.col.offset': 'offset',
   'logs.col.offsets': 'offsets',
   'logs.col.status': 'status',
+  'logs.col.removedBy': 'later removed by',
   'logs.col.key': 'key',
   'logs.col.value': 'value',
   'logs.col.pid': 'PID',
@@ -257,14 +258,18 @@ export const logsEn = {
   'jump.label': 'Jump to an offset or a time',
   'jump.hint': 'offset or time',
   'jump.bad':
-    '{text} is neither an offset nor a time. Use an offset (1042), a time (20:50:01.123), a date and time (2026-11-30 20:50:01) or Unix time in ms (@1764499320900).',
+    '{text} is neither an offset nor a valid time. Use an offset (1042), a time (20:50:01.123), a date and time (2026-11-30 20:50:01) or Unix time in ms (@1764499320900).',
   'jump.none.time': 'No record has a timestamp at or after the time you entered.',
+  'jump.unknown':
+    'The first record at or after this time may be as early as offset {offset}. Its time is unknown, because it was later removed by {causes}.',
   'jump.none.offset': 'The log has no record at or after this offset.',
   'jump.gap': 'There is no record at this offset. The table marks the offset gap.',
   'jump.beforeStart': 'There is no record at this offset, because the log now starts after it.',
   'jump.newest': 'Jump to latest',
 
   'offsetSummary.title': 'Offset summary',
+  'offsetSummary.past':
+    'At an earlier step, this lists the known offset gaps. For the counts and the producers, go to the latest step.',
   'offsetSummary.start': 'Scan all offsets',
   'offsetSummary.again': 'Scan again',
   'offsetSummary.body': 'Scans the whole partition, counts offsets by status and explains each offset gap.',
@@ -312,6 +317,19 @@ export const logsEn = {
   'offsetSummary.producers': 'Producers',
   'offsetSummary.noProducers': 'No producer IDs found.',
   'offsetSummary.noSequence': 'no sequence yet',
+
+  'removal.record':
+    'This record was later removed by {causes}. The history has only the start of its key and value{hasTime, select, true {, and its time} other {, so its time is unknown}}.',
+  'removal.marker': 'This marker was later removed by {causes}.',
+  'removal.range':
+    'Any records that are not shown here were later removed by {causes}, and the history does not have their contents.',
+  'removal.or': 'or',
+  'removal.cause.compaction': 'compaction',
+  'removal.cause.retention': 'retention',
+  'removal.cause.deleteRecords': 'DeleteRecords',
+  'removal.cause.truncation': 'log truncation',
+  'removal.cause.topicDeletion': 'topic deletion',
+  'removal.cause.unrecorded': 'an export or an unrecorded change',
 
   'markerCause.label': 'cause',
   'markerCause.commit': 'commit request (EndTxn)',

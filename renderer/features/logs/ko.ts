@@ -21,8 +21,9 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.summary': '레코드 {records, number}개, 마커 {markers, number}개',
   'logs.summaryMatches': '불러온 {count, number}행 중 {matches, plural, other {#행}} 일치',
   'logs.summaryOffsets': '로그 오프셋 {offsets}',
-  'logs.removed': '알 수 없음: 지금은 로그에 없고 기록도 남아 있지 않음',
-  'logs.noRecord': '{count, plural, other {읽을 수 있는 레코드가 없는 오프셋}}. Enter로 원인 보기',
+  'logs.removed': '알 수 없음: 기록이 없고, 나중에 {causes:으로/로} 제거됨',
+  'logs.noRecord':
+    '{count, plural, other {읽을 수 있는 레코드가 없는 오프셋}}{hasFiles, select, true {. Enter로 원인 보기} other {}}',
   'logs.older': '이전 레코드 보기',
   'logs.hexView': '헥스 뷰',
   'logs.remote.noSummary': '오프셋 요약에는 로그 파일이 필요합니다. 토픽을 로그 스냅샷으로 내보낸 뒤 여세요.',
@@ -71,6 +72,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.col.offset': '오프셋',
   'logs.col.offsets': '오프셋',
   'logs.col.status': '상태',
+  'logs.col.removedBy': '이후 제거 원인',
   'logs.col.key': '키',
   'logs.col.value': '값',
   'logs.col.pid': 'PID',
@@ -255,12 +257,16 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'jump.bad':
     '{text:은/는} 올바른 오프셋이나 시각이 아닙니다. 오프셋(1042), 시각(20:50:01.123), 날짜와 시각(2026-11-30 20:50:01), 타임스탬프(@1764499320900) 중 하나로 입력하세요.',
   'jump.none.time': '입력한 시각 이후의 레코드가 없습니다.',
+  'jump.unknown':
+    '이 시각 이후의 첫 레코드는 이르면 오프셋 {offset}일 수 있습니다. 이 레코드는 나중에 {causes:으로/로} 제거되어 시각을 알 수 없습니다.',
   'jump.none.offset': '이 오프셋부터는 레코드가 없습니다.',
   'jump.gap': '이 오프셋에는 레코드가 없습니다. 표에 오프셋 갭으로 표시됩니다.',
   'jump.beforeStart': '로그의 시작 오프셋보다 앞이어서 이 오프셋에는 레코드가 없습니다.',
   'jump.newest': '최신 레코드로',
 
   'offsetSummary.title': '오프셋 요약',
+  'offsetSummary.past':
+    '과거 시점에서는 확인된 오프셋 갭만 표시합니다. 개수와 프로듀서는 최신 시점에서 볼 수 있습니다.',
   'offsetSummary.start': '전체 오프셋 스캔',
   'offsetSummary.again': '다시 스캔',
   'offsetSummary.body': '파티션 전체를 스캔해 오프셋을 상태별로 집계하고 오프셋 갭의 원인을 보여 줍니다.',
@@ -309,6 +315,19 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'offsetSummary.producers': '프로듀서',
   'offsetSummary.noProducers': '프로듀서 ID가 없습니다.',
   'offsetSummary.noSequence': '아직 시퀀스 없음',
+
+  'removal.record':
+    '이 레코드는 나중에 {causes:으로/로} 제거되었습니다. 기록에는 키와 값의 앞부분{hasTime, select, true {과 시각만 남아 있습니다} other {만 남아 있어 시각은 알 수 없습니다}}.',
+  'removal.marker': '이 마커는 나중에 {causes:으로/로} 제거되었습니다.',
+  'removal.range':
+    '여기에 표시되지 않은 레코드는 나중에 {causes:으로/로} 제거되었으며, 그 내용은 기록에 없습니다.',
+  'removal.or': '또는',
+  'removal.cause.compaction': '컴팩션',
+  'removal.cause.retention': '보존 정책',
+  'removal.cause.deleteRecords': 'DeleteRecords 요청',
+  'removal.cause.truncation': '로그 잘라 내기',
+  'removal.cause.topicDeletion': '토픽 삭제',
+  'removal.cause.unrecorded': '내보내기나 기록되지 않은 변경',
 
   'markerCause.label': '원인',
   'markerCause.commit': '커밋 요청(EndTxn)',

@@ -243,7 +243,7 @@ export class LogsStore implements CursorFollower {
       // The user may have opened Logs during the move.
       if (partition === undefined) void this.scroll.refresh();
       this.filtered.clear();
-      // Files and the offset summary can be read only in the present, and after a truncation an offset has another batch.
+      // Files and the offset counts can be read only in the present, and after a truncation an offset has another batch.
       const after = this.#findHexBatch();
       if (after === undefined || after.leaderEpoch !== before?.leaderEpoch) this.#clearBytes();
       if (this.mode === 'summary') this.mode = 'records';
@@ -337,14 +337,6 @@ export class LogsStore implements CursorFollower {
   /** Returns the message for an offset of the open partition that has no record. */
   explainMissing(offset: number): 'jump.beforeStart' | 'jump.gap' {
     return offset < this.#logStart ? 'jump.beforeStart' : 'jump.gap';
-  }
-
-  /** Returns the offset of the first record at or after a timestamp, or null if there is none. */
-  async findOffsetForTime(timestampMs: number): Promise<number | null> {
-    if (this.partition === null) return null;
-    const partition = this.toSourcePartition(this.partition);
-    const { offset } = await this.#session.call('logs.offsetForTime', { ...partition, timestampMs });
-    return offset;
   }
 
   /** Opens the partition of a batch that was selected anywhere, and shows its bytes if the hex view is open. */

@@ -19,7 +19,6 @@ export const timelineEn = {
   'slider.evicted': 'Earlier events are no longer recorded.',
   'slider.evictedShort': 'Earlier: not kept',
   'slider.noHistory': 'This source has no recorded history, so it cannot be rewound.',
-  'slider.presentOnly': 'Not available for an earlier position.',
 
   'timeline.name': 'Timeline',
   'timeline.empty': 'No events yet.',

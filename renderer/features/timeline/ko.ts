@@ -20,7 +20,6 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
   'slider.evicted': '이보다 앞선 이벤트는 남아 있지 않습니다.',
   'slider.evictedShort': '이전 기록 없음',
   'slider.noHistory': '이 소스에는 기록된 이력이 없어 되감을 수 없습니다.',
-  'slider.presentOnly': '과거 시점에서는 사용할 수 없습니다.',
 
   'timeline.name': '타임라인',
   'timeline.empty': '아직 이벤트가 없습니다.',

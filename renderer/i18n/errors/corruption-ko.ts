@@ -29,7 +29,7 @@ export const corruptionMessagesKo: Translation<typeof corruptionMessage> = {
   'lab.corruption.trailingBytes': '마지막 {size}바이트는 완전한 배치가 아닙니다',
   'search.unreadableBatch': '오프셋 {offset}의 배치는 형식이 잘못되었거나 너무 커서 검색할 수 없습니다',
   'search.changedLog':
-    '이후 컴팩션이나 삭제로 오프셋 {offset}의 로그가 바뀌어, 남아 있는 레코드만 검색했습니다',
+    '오프셋 {offset}의 배치에서 나중에 레코드가 제거되어, 남아 있는 레코드만 검색했습니다. 제거 원인은 로그 탭에 표시됩니다',
   'lab.side.cannotRead': '읽을 수 없습니다: {reason}',
   'lab.side.missing': '파일이 없습니다',
   'lab.side.missingAborted':

@@ -9,6 +9,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.unknownCall': '알 수 없는 API 호출입니다: {call}',
   'lab.invalidHex': '키가 올바른 16진수가 아닙니다: {key}',
   'lab.noRecord': '{partition}의 오프셋 {offset}에 레코드가 없습니다.',
+  'lab.batchChanged':
+    '오프셋 {offset}의 배치는 나중에 다시 쓰였거나 제거되어, 이 시점의 바이트를 볼 수 없습니다.',
   'lab.noBatch': '오프셋 {offset}에서 시작하는 배치가 없습니다.',
   'lab.partitionOffline': '{partition} 파티션의 리더에 연결할 수 없어 내보낼 수 없습니다.',
   'lab.partitionsOffline': '리더에 연결할 수 없는 파티션 {count}개: {partitions}',

@@ -158,6 +158,7 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
     [null, ...new Set(partitions.map(({ ref }) => ref.topic))].map((topic) => ({ source, topic, text: 'a' })),
   'logs.offsetForTime': ({ partitions }) =>
     partitions.flatMap(({ ref }) => [0, Date.now()].map((timestampMs) => ({ ...ref, timestampMs }))),
+  'logs.gaps': ({ partitions }) => partitions.map(({ ref }) => ref),
   'logs.batchBytes': forBatches,
   'logs.nextBatch': forBatches,
   'logs.fileBytes': ({ source, exercise, partitions }) => [

@@ -63,7 +63,7 @@ async function mapInTurn<T, U>(items: readonly T[], map: (item: T) => Promise<U>
 
 /** Omits what an earlier position reports as unknown: the sizes of files, and the details of records that are gone. */
 function omitUnrecorded(this: object, field: string, value: unknown): unknown {
-  if (field === 'files' || field === 'isRemoved' || field === 'maxTimestampMs') return undefined;
+  if (field === 'files' || field === 'removedBy' || field === 'maxTimestampMs') return undefined;
   if (field !== 'records' || !('baseSequence' in this)) return value;
   return (value as BatchView['records'])
     .slice(0, PREVIEWED_RECORDS)

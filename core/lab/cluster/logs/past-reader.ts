@@ -1,53 +1,38 @@
 import type { YieldingTask } from '#core/base/task.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { PartitionState } from '#core/events/cluster-fields.ts';
 import type { Copy } from '#core/history/entities.ts';
-import type { History } from '#core/history/history.ts';
-import type { Seq } from '#core/history/timeline.ts';
+import type { TimestampLookupResult } from '#core/inspect/pages/index-lookup.ts';
 import type { PartitionReader, ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
+import { readScannedRecords } from '#core/inspect/pages/scanned-records.ts';
 import { findStart, type TransactionalBatch } from '#core/inspect/pages/transaction-outcome.ts';
 import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
-import type { RecordView } from '#core/inspect/views/record-views.ts';
+import { GapList, NO_BATCH } from '#core/inspect/summary/offset-counter.ts';
+import type { OffsetGapCause, OffsetGaps } from '#core/inspect/views/summary-views.ts';
 import { CONTROL, TRANSACTIONAL } from '#core/protocol/records/batch-layout.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import { addSequence } from '#core/protocol/records/sequence.ts';
-import { type RecordedBatch, RecordedLog } from './recorded-log.ts';
+import { getMaxTimestamp, type PastPartition, type RecordedBatch, RecordedLog } from './recorded-log.ts';
 
-/** A partition at an earlier position. */
-interface PastPartition {
-  readonly history: History;
-  /** False if `present` may have been compacted after `history` ended. */
-  readonly isCurrent: boolean;
-  readonly at: Seq;
-  readonly partition: TopicPartition;
-  readonly state: PartitionState;
-  /** The reader of the present log; undefined if the topic has been deleted since. */
-  readonly present: PartitionReader | undefined;
-}
-
-/** A batch that the log no longer has as it was. `recorded` is undefined if the history lacks it. */
-type ChangedBatch = Required<Pick<ScannedBatch, 'isKept'>> & { readonly recorded: RecordedBatch | undefined };
+/** A log at an earlier position, with the base offsets of the scanned batches that have changed since. */
+type PastLog = PastPartition & { readonly log: RecordedLog; readonly changed: Set<number> };
 
 const isNeverKept = () => false;
 
 /**
- * Creates a reader of a log as it was at an earlier position. Every record that is still in the log is read from there. Those that
- * truncation, retention, compaction or deletion has removed since come from the history, and are marked with `isRemoved`.
+ * Creates the reader of a log as it was at an earlier position. It inherits no method from the present reader: pages, searches, times
+ * and offset gaps all come from one scan, which takes the remaining records from the log and the removed ones from the history.
  */
-export function createPastReader(past: PastPartition): PartitionReader {
-  const { history, at, partition, state, present } = past;
-  const recorded = history.partitions.find(partition, at);
-  /** The changed batches and the unrecorded ranges that scans have yielded, by base offset. */
-  const changed = new Map<number, ChangedBatch>();
-  const findCopy = ({ baseOffset }: TransactionalBatch) => changed.get(baseOffset)?.recorded?.copy;
+export function createPastReader(partition: PastPartition): PartitionReader {
+  const { recorded, at, topic, state, present } = partition;
+  const past: PastLog = { ...partition, log: new RecordedLog(partition), changed: new Set() };
+  const findCopy = ({ baseOffset }: TransactionalBatch) =>
+    past.changed.has(baseOffset) ? past.log.find(baseOffset)?.copy : undefined;
   return {
-    ...present,
-    topic: partition.topic,
+    topic,
     logStartOffset: state.logStartOffset,
     isLive: true,
+    lookBehindOffsets: present?.lookBehindOffsets ?? Infinity,
     scan: (offset, task) => ({
       isFromStart: offset <= (state.segments[0]?.baseOffset ?? state.logStartOffset),
-      batches: scanBatches(past, offset, changed, task),
+      batches: scanBatches(past, offset, task),
     }),
     listOpenTransactions: async () => state.openTransactions,
     async findOutcomes(batches, task) {
@@ -63,31 +48,16 @@ export function createPastReader(past: PastPartition): PartitionReader {
       });
     },
     findUnindexedAborts: async () => [],
-    async findOffsetByTimestamp(timestampMs, task) {
-      const found = await present?.findOffsetByTimestamp(timestampMs, task);
-      return found !== undefined && found.offset < state.logEndOffset ? found : undefined;
-    },
-    annotate(batch) {
-      const change = changed.get(batch.baseOffset);
-      // A marked batch without records would stand for an unknown range.
-      if (change === undefined || change.recorded?.recordCount === 0) return;
-      const kept = batch.records.filter(({ offset }) => change.isKept(offset));
-      // Records that are added to one slice would shift the indexes of the next.
-      const previews = change.recorded && !batch.slice ? toRecordViews(change.recorded) : [];
-      const removed = previews.filter(({ offset }) => kept.every((record) => record.offset !== offset));
-      batch.isRemoved = true;
-      batch.records = [...kept, ...removed].sort((a, b) => a.offset - b.offset);
-    },
+    findOffsetByTimestamp: (timestampMs, task) => findTimestamp(past, timestampMs, task),
+    listGaps: (task) => listGaps(past, task),
   };
 }
 
 async function* scanBatches(
-  { history, isCurrent, at, partition, state, present }: PastPartition,
+  { log, changed, isCurrent, state, present }: PastLog,
   fromOffset: number,
-  changed: Map<number, ChangedBatch>,
   task: YieldingTask,
 ): AsyncGenerator<ScannedBatch> {
-  const log = new RecordedLog(history.partitions.find(partition, at), state, at, isCurrent);
   let next = Math.max(fromOffset, state.logStartOffset);
 
   function* scanRemoved(toOffset: number): Generator<ScannedBatch> {
@@ -98,12 +68,10 @@ async function* scanBatches(
       // The offsets in a log snapshot's events can be too large to increment.
       if (end <= next) return;
       if (known?.copy) {
-        changed.set(known.baseOffset, { recorded: known, isKept: isNeverKept });
-        yield toScannedCopy(known.copy, known, log.findSegment(known.baseOffset) ?? NONE);
-      } else if (!log.isOffsetGap(next) || !log.isOffsetGap(end - 1)) {
-        changed.set(next, { recorded: undefined, isKept: isNeverKept });
-        yield createUnknownRange(next, end - 1);
-      }
+        changed.add(known.baseOffset);
+        yield toScannedCopy(log, known.copy, known);
+      } else if (!log.isOffsetGap(next) || !log.isOffsetGap(end - 1))
+        yield createUnknownRange(log, next, end - 1);
       next = end;
     }
   }
@@ -115,8 +83,7 @@ async function* scanBatches(
       if (head.baseOffset >= storedEnd || head.leaderEpoch > state.leaderEpoch) break;
       const batch = log.relocate(stored, present.logStartOffset);
       if (batch === undefined) continue;
-      if (batch.isKept)
-        changed.set(head.baseOffset, { recorded: log.find(head.baseOffset), isKept: batch.isKept });
+      if (batch.isKept) changed.add(head.baseOffset);
       if (!isCurrent || next < Math.max(log.rewrittenEnd, present.logStartOffset))
         yield* scanRemoved(head.baseOffset);
       next = Math.max(next, head.lastOffset + 1);
@@ -127,18 +94,83 @@ async function* scanBatches(
   yield* scanRemoved(state.logEndOffset);
 }
 
-function toScannedCopy(
-  { append }: Copy,
-  { position, size, recordCount }: RecordedBatch,
-  segment: number,
-): ScannedBatch {
+async function findTimestamp(
+  past: PastLog,
+  timestampMs: number,
+  task: YieldingTask,
+): Promise<TimestampLookupResult | undefined> {
+  const { log, state, present, isCurrent } = past;
+  const start = state.logStartOffset;
+  const storedEnd = log.findFirstLostOffset(start) ?? state.logEndOffset;
+  const stored = await present?.findOffsetByTimestamp(timestampMs, task);
+  const remaining = stored && stored.offset < storedEnd ? stored : undefined;
+  // The present log's time index saves the scan of a part that has not changed.
+  const isIntact = isCurrent && Math.max(log.rewrittenEnd, present?.logStartOffset ?? Infinity) <= start;
+  for await (const batch of scanBatches(past, isIntact ? (remaining?.offset ?? storedEnd) : start, task)) {
+    const { head, isKept, restore } = batch;
+    const { offsets = [], copy } = log.find(head.baseOffset) ?? {};
+    const latestMs = batch.isKept ? copy?.append.maxTimestamp : head.maxTimestamp;
+    if (head.isControl || (latestMs ?? Infinity) < timestampMs) continue;
+    const kept = [...((await readScannedRecords(batch)) ?? [])].filter(
+      ({ offset }) => offset >= start && (isKept?.(offset) ?? true),
+    );
+    const match = kept.find(({ timestamp }) => timestamp >= timestampMs);
+    // The first offset that can have had a record which is now gone. `offsets` lists only the first records of a compacted batch.
+    let offset = Math.max(start, head.baseOffset);
+    for (const each of kept)
+      if (each.offset === offset) offset = offsets.find((next) => next > offset) ?? offset + 1;
+    if (!restore || offset > (match?.offset ?? head.lastOffset)) {
+      if (match) return { offset: match.offset, timestampMs: match.timestamp };
+    } else if (latestMs !== undefined && head.baseOffset === head.lastOffset)
+      return { offset, timestampMs: latestMs };
+    else {
+      const unknown = { offset, removedBy: log.findRemovals(offset) };
+      // If nothing is known about the time of these offsets, the first remaining record is the better guess.
+      return { ...((latestMs === undefined && remaining) || { offset, timestampMs: NONE }), unknown };
+    }
+  }
+  return undefined;
+}
+
+/** Lists the offsets that are known to have had no data record. */
+async function listGaps(past: PastLog, task: YieldingTask): Promise<OffsetGaps> {
+  const { log, state } = past;
+  const list = new GapList();
+  const add = (fromOffset: number, endOffset: number, cause: OffsetGapCause) => {
+    if (fromOffset < endOffset) list.add({ fromOffset, toOffset: endOffset - 1, cause, ...NO_BATCH });
+  };
+  let next = state.logStartOffset;
+  const skip = (fromOffset: number, lastOffset: number) => {
+    if (next < fromOffset) for (const gap of log.explainGap(next, fromOffset)) add(...gap);
+    next = Math.max(next, lastOffset + 1);
+  };
+  add(0, next, 'deleted');
+  for await (const batch of scanBatches(past, next, task)) {
+    const { baseOffset, lastOffset, count, isSparse } = batch.head;
+    if (lastOffset < next || (count === 0 && !batch.restore)) continue;
+    const records = isSparse && !batch.restore ? await readScannedRecords(batch) : undefined;
+    const offsets = records
+      ? Array.from(records, ({ offset }) => offset)
+      : (log.find(baseOffset)?.offsets ?? []);
+    for (const offset of offsets) skip(offset, offset);
+    if (offsets.length < Math.max(1, count)) skip(baseOffset, lastOffset);
+    if (batch.marker)
+      add(baseOffset, next, batch.marker.type === 'COMMIT' ? 'commit-marker' : 'abort-marker');
+  }
+  skip(state.logEndOffset, state.logEndOffset);
+  return { gaps: list.getSorted(), omittedCount: list.omittedCount };
+}
+
+function toScannedCopy(log: RecordedLog, { append }: Copy, batch: RecordedBatch): ScannedBatch {
   const { marker: type, coordinatorEpoch } = append;
+  const { position, size, recordCount } = batch;
   const head = Object.assign(new MutableBatchHeader(), {
     position,
     size,
     baseOffset: append.baseOffset,
     lastOffset: append.lastOffset,
     count: recordCount,
+    maxTimestamp: getMaxTimestamp(batch),
     attributes: append.codec | (append.isTransactional ? TRANSACTIONAL : 0) | (type === '' ? 0 : CONTROL),
     leaderEpoch: append.leaderEpoch ?? NONE,
     producerId: append.producerId,
@@ -147,35 +179,24 @@ function toScannedCopy(
   });
   return {
     head,
-    segment,
+    segment: log.findSegment(head.baseOffset) ?? NONE,
     marker: type === '' || recordCount === 0 ? undefined : { type, coordinatorEpoch },
     isKept: isNeverKept,
+    restore: recordCount === 0 ? undefined : log.createRestore(head, isNeverKept),
     load: async () => undefined,
   };
 }
 
 /** Returns a batch without records, which is shown as a gap. */
-function createUnknownRange(baseOffset: number, lastOffset: number): ScannedBatch {
+function createUnknownRange(log: RecordedLog, baseOffset: number, lastOffset: number): ScannedBatch {
   const head = Object.assign(new MutableBatchHeader(), { position: NONE, baseOffset, lastOffset });
-  return { head, segment: NONE, marker: undefined, isKept: isNeverKept, load: async () => undefined };
-}
-
-/** Returns the records whose previews were recorded. */
-function toRecordViews({ baseOffset, copy, offsets }: RecordedBatch): RecordView[] {
-  const baseSequence = copy?.append.baseSequence ?? NONE;
-  const sent = (copy?.attempt?.sent.records ?? []).map(({ key, value }, index) => ({
-    offset: baseOffset + index,
-    timestampMs: NONE,
-    key,
-    value,
-    keySize: NONE,
-    valueSize: NONE,
-    headers: [],
-    isRemoved: true as const,
-    sequence: baseSequence === NONE ? NONE : addSequence(baseSequence, index),
-  }));
-  // An export replaces the contents that it omits with null.
-  return sent.filter(
-    ({ offset, key, value }) => (key ?? value) !== null && (offsets?.includes(offset) ?? true),
-  );
+  const restore = log.createRestore(head, isNeverKept);
+  return {
+    head,
+    segment: NONE,
+    marker: undefined,
+    isKept: isNeverKept,
+    restore,
+    load: async () => undefined,
+  };
 }

@@ -16,13 +16,12 @@
   import Label from '../../../drawings/labels/Label.svelte';
   import { COLUMNS, Labels } from '../../../drawings/labels/labels.ts';
   import { isTombstone } from '../../../drawings/record-facts.ts';
-  import { formatRecordPart, formatTimestamp } from '../../../i18n/format-record.ts';
+  import { explainRemoval, formatRecordPart, formatTimestamp } from '../../../i18n/format-record.ts';
   import { formatBytes, formatOffsets } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
-  import KnownContent from '../../../ui/KnownContent.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import Omitted from '../../../ui/Omitted.svelte';
   import OpenTransactionTimer from '../../transactions/inspector/OpenTransactionTimer.svelte';
@@ -76,6 +75,7 @@
     const isWholeBatch = batch.slice === undefined && selected.offset === batch.baseOffset;
     return isWholeBatch ? batch.records[0] : batch.records.find(({ offset }) => offset === selected.offset);
   });
+  const removal = $derived(batch && explainRemoval(batch, selectedRecord, text));
   const sequences = $derived.by(() => {
     if (batch === null || batch.baseSequence < 0) return '-1';
     // Derive the last sequence from the offset range, not the record count, because compaction removes records but
@@ -89,7 +89,7 @@
   {#if inspected.isMissing}
     <MissingDetails title="{partition} @{selected.baseOffset}" />
   {/if}
-{:else if batch.isRemoved && batch.verdict === 'gap'}
+{:else if batch.removedBy && batch.verdict === 'gap'}
   <InspectorHeader
     glyph="gap"
     title={partition}
@@ -97,7 +97,7 @@
     end="@{formatOffsets(batch.baseOffset, batch.lastOffset)}"
     isMono
   />
-  <KnownContent known={{ is: 'unknown', why: 'evicted' }} />
+  <InspectorSection><p class="prose">{removal}</p></InspectorSection>
 {:else}
   <InspectorHeader
     glyph={batch.verdict}
@@ -111,6 +111,9 @@
     <p class="prose">
       <RecordStatus source={selected} {batch} offset={selected.offset} />
     </p>
+    {#if removal}
+      <p class="prose">{removal}</p>
+    {/if}
     <div class="button-row">
       <Button
         size="small"
@@ -158,7 +161,7 @@
   {#if batch.isTransactional && batch.marker !== null}
     <BatchTransaction partition={selected} {batch} />
   {/if}
-  {#if selectedRecord && !selectedRecord.isRemoved}
+  {#if selectedRecord && !selectedRecord.removedBy}
     <RecordContents partition={selected} {batch} offset={selectedRecord.offset} />
   {/if}
   <InspectorSection title={text.t(batch.marker ? 'inspector.marker' : 'inspector.batch')}>
@@ -196,7 +199,7 @@
   {#if batch.isTransactional && batch.marker === null}
     <BatchTransaction partition={selected} {batch} />
   {/if}
-  {#if (batch.records.length > 1 || batch.isRemoved) && batch.marker === null}
+  {#if (batch.records.length > 1 || batch.removedBy) && batch.marker === null}
     <InspectorSection title={text.t('inspector.records')}>
       <ol class="records mono">
         <!-- Unkeyed, so that selecting another batch reuses the DOM nodes. -->

@@ -120,6 +120,8 @@ export class LogPages {
       this.#generation++;
       if (batches === null) this.#set(null);
       else this.#cache(toLoadedRange(task, batches, bounds));
+      // A page ends at a batch, so it can leave rows of the viewport to load, such as an offset gap at the log start.
+      void this.#ensureReadLoop();
     };
   }
 

@@ -2,13 +2,18 @@
   /**
    * A partition's offset summary: counts by kind, offset gaps, the transaction that holds back the LSO, and producers.
    */
+  import { getAbortSignal } from 'svelte';
+  import { getKnownValue, type Known } from '#core/base/known.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
+  import type { OffsetGaps } from '#core/inspect/views/summary-views.ts';
+  import { toKnown } from '../../../app/connection/live-view.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import Omitted from '../../../ui/Omitted.svelte';
   import Progress from '../../../ui/Progress.svelte';
   import LsoExplanation from './LsoExplanation.svelte';
@@ -29,9 +34,36 @@
   const fraction = $derived(
     offsetSummary.totalBytes > 0 ? offsetSummary.doneBytes / offsetSummary.totalBytes : null,
   );
+  let pastGaps: Known<OffsetGaps> | null = $state.raw(null);
+  $effect(() => {
+    if (labWindow.cursor.shown === null) return;
+    const signal = getAbortSignal();
+    pastGaps = null;
+    void Promise.allSettled([offsetSummary.findGaps(partition, signal)]).then(([found]) => {
+      if (!signal.aborted) pastGaps = toKnown(found);
+    });
+  });
 </script>
 
-{#if offsetSummary.isRunning(partition)}
+{#snippet gapList({ gaps, omittedCount }: OffsetGaps)}
+  <section class="fill-column" aria-label={text.t('offsetSummary.gaps')}>
+    <h3>{text.t('offsetSummary.gaps')}</h3>
+    <OffsetGapTable {gaps} {partition} />
+    {#if omittedCount > 0}
+      <p class="omitted"><Omitted count={omittedCount} /></p>
+    {/if}
+  </section>
+{/snippet}
+
+{#if labWindow.cursor.shown !== null}
+  <p class="top">{text.t('offsetSummary.past')}</p>
+  <KnownContent known={pastGaps}>
+    {const found = $derived(getKnownValue(pastGaps))}
+    {#if found}
+      {@render gapList(found)}
+    {/if}
+  </KnownContent>
+{:else if offsetSummary.isRunning(partition)}
   <div class="running" role="status">
     <p>
       {offsetSummary.totalBytes > 0
@@ -83,13 +115,7 @@
     </div>
     <LsoExplanation {summary} {partition} />
     <div class="lists">
-      <section class="fill-column" aria-label={text.t('offsetSummary.gaps')}>
-        <h3>{text.t('offsetSummary.gaps')}</h3>
-        <OffsetGapTable gaps={summary.holes} {partition} />
-        {#if summary.holesLeftOut > 0}
-          <p class="omitted"><Omitted count={summary.holesLeftOut} /></p>
-        {/if}
-      </section>
+      {@render gapList({ gaps: summary.holes, omittedCount: summary.holesLeftOut })}
       <section class="fill-column" aria-label={text.t('offsetSummary.producers')}>
         <h3>
           {text.t('offsetSummary.producers')} <span class="faint">{text.t('offsetSummary.batchFormat')}</span>

@@ -2,6 +2,7 @@ import type { TaskControl } from '#core/base/task.ts';
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
 import type {
   OffsetGap,
+  OffsetGaps,
   OffsetSummaryView,
   PartitionSummaryView,
 } from '#core/inspect/views/summary-views.ts';
@@ -23,7 +24,7 @@ export class OffsetSummaryStore {
   failure: LabFailure | null = $state.raw(null);
   wasCancelled = $state(false);
   #result: OffsetSummaryResult | null = $state.raw(null);
-  /** Offset gaps found by the background integrity check, or by `findLiveGaps`. */
+  /** Offset gaps found by the background integrity check, or by `findGaps`. */
   #knownGaps: { readonly ref: TopicPartition; readonly gaps: readonly OffsetGap[] } | null = $state.raw(null);
   #highlighted: { readonly ref: TopicPartition; readonly offset: number } | null = $state.raw(null);
   readonly #session: LabSession;
@@ -33,6 +34,10 @@ export class OffsetSummaryStore {
   constructor(session: LabSession, source: SourceStore) {
     this.#source = source;
     this.#session = session;
+  }
+
+  get #isPast(): boolean {
+    return this.#source.ref.at !== undefined;
   }
 
   /** Returns the latest summary if it is for this partition, otherwise null. */
@@ -61,18 +66,19 @@ export class OffsetSummaryStore {
     if (id === undefined) return;
     const target = { topic, partition };
     const value = await this.#session.call('opened.offsetGaps', { id, topic, partition });
-    if (id === this.#source.id) this.#knownGaps = value === null ? null : { ref: target, gaps: value };
+    if (id === this.#source.id && !this.#isPast)
+      this.#knownGaps = value === null ? null : { ref: target, gaps: value };
   }
 
-  /** Finds the gaps of one of the lab's partitions. Keeps no summary, which would be out of date by the time the user opens it. */
-  async findLiveGaps({ topic, partition }: TopicPartition, signal: AbortSignal): Promise<void> {
-    const { value } = await this.#session.call(
-      'logs.summary',
+  /** Scans for the gaps of a live log, or of an earlier position. Keeps no summary, which would soon be out of date. */
+  async findGaps({ topic, partition }: TopicPartition, signal: AbortSignal): Promise<OffsetGaps> {
+    const found = await this.#session.call(
+      'logs.gaps',
       { ...this.#source.ref, topic, partition },
       { signal },
     );
-    if (!signal.aborted)
-      this.#knownGaps = { ref: { topic, partition }, gaps: value.partitions[0]?.holes ?? [] };
+    if (!signal.aborted) this.#knownGaps = { ref: { topic, partition }, gaps: found.gaps };
+    return found;
   }
 
   /** Returns the offset passed to `explainOffset` for this partition, or null. */
@@ -85,7 +91,7 @@ export class OffsetSummaryStore {
   async explainOffset(ref: TopicPartition, offset: number): Promise<void> {
     const { topic, partition } = ref;
     this.#highlighted = { ref: { topic, partition }, offset };
-    if (this.getSummary(ref) === null && !this.isRunning(ref)) await this.scan(ref);
+    if (!this.#isPast && this.getSummary(ref) === null && !this.isRunning(ref)) await this.scan(ref);
   }
 
   isRunning(ref: TopicPartition): boolean {

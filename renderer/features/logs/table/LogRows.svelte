@@ -4,6 +4,8 @@
   import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { hasUnknownRecords } from '../../../drawings/record-facts.ts';
+  import { formatRemoval } from '../../../i18n/format-record.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
@@ -45,8 +47,15 @@
     void listKey;
     return new ColumnLayout();
   });
+  const hasRemovals = $derived(logs.batches.some(({ removedBy }) => removedBy));
   const allColumns = $derived.by(() => {
-    const options = { topic, statusCell, hasPositions: hasFiles, hasDates: () => layout.hasDates };
+    const options = {
+      topic,
+      statusCell,
+      hasPositions: hasFiles,
+      hasRemovals,
+      hasDates: () => layout.hasDates,
+    };
     return showsBatches ? listBatchColumns(text, options) : listRecordColumns(text, options);
   });
   const columns = $derived(layout.arrange(allColumns, width, rulerWidth / RULER_CHARACTERS || 1));
@@ -89,43 +98,57 @@
     untrack(() => void labWindow.attempt(() => offsetSummary.loadKnownGaps(partition)));
   });
 
-  /** The lab has no background check, so a gap starts a scan. Only a change in the closed segments can make another gap. */
+  /** The lab and an earlier position have no background check, so a gap starts a scan. Only a change in the closed segments can make another gap. */
   const scanKey = $derived.by(() => {
     const { source, cursor } = labWindow;
-    if (!source.isLive || !hasFiles || cursor.isPast) return '';
-    const isKnown = (row: GapRow) =>
-      row.last < partition.logStartOffset ||
-      gaps.some((gap) => gap.fromOffset <= row.last && gap.toOffset >= row.first);
+    if (!hasFiles || (!source.isLive && cursor.shown === null)) return '';
+    const isKnown = (row: GapRow) => row.last < partition.logStartOffset || listGaps(row).length > 0;
     if (logs.scroll.rows.every((row) => row.kind !== 'gap' || isKnown(row))) return '';
-    return `${partitionName(partition)} ${partition.segments.map((each) => each.isActive || each.sizeBytes)}`;
+    return `${partitionName(partition)} ${cursor.shown} ${partition.segments.map((each) => each.isActive || each.sizeBytes)}`;
   });
   $effect(() => {
     if (scanKey === '') return;
     const scan = new AbortController();
     // After a failure, the row still offers the offset summary, which reports it.
-    untrack(() => offsetSummary.findLiveGaps(partition, scan.signal)).catch(() => undefined);
+    untrack(() => offsetSummary.findGaps(partition, scan.signal)).catch(() => undefined);
     return () => scan.abort();
   });
 
-  /** Describes the known causes of an offset gap, or just its size if no scan has found a cause. */
-  function formatGapCause({ first, last }: GapRow): string {
-    if (last < partition.logStartOffset) return text.t('offsetSummary.cause.deleted');
-    if (
-      logs.batches.some((batch) => batch.isRemoved && batch.baseOffset <= last && batch.lastOffset >= first)
-    )
-      return text.t('logs.removed');
-    const overlapping = gaps.filter(({ fromOffset, toOffset }) => fromOffset <= last && toOffset >= first);
-    const causes = [...new Set(overlapping.map(({ cause }) => cause))];
-    return causes.length > 0
-      ? causes.map((cause) => text.t(`offsetSummary.cause.${cause}`)).join('; ')
-      : text.t('logs.noRecord', { count: last - first + 1 });
+  function listGaps({ first, last }: GapRow) {
+    return gaps.filter(({ fromOffset, toOffset }) => fromOffset <= last && toOffset >= first);
   }
 
-  /** Opens the offset summary at a gap. */
-  function showCause({ first }: GapRow): void {
-    if (!hasFiles || labWindow.cursor.isPast) return;
-    onShowSummary();
-    void offsetSummary.explainOffset(partition, first);
+  /** Returns a batch that can have had records in a row at an earlier position, although they were not recorded. */
+  function findRemovedBatch(row: GapRow) {
+    const { first, last } = row;
+    const sizes = listGaps(row).map(
+      (gap) => Math.min(last, gap.toOffset) - Math.max(first, gap.fromOffset) + 1,
+    );
+    if (sizes.reduce((sum, size) => sum + size, 0) > last - first) return undefined;
+    return logs.batches.find(
+      (batch) => hasUnknownRecords(batch) && batch.baseOffset <= last && batch.lastOffset >= first,
+    );
+  }
+
+  /** Describes the known causes of an offset gap, or just its size if no scan has found a cause. */
+  function formatGapCause(row: GapRow): string {
+    if (row.last < partition.logStartOffset) return text.t('offsetSummary.cause.deleted');
+    const causes = new Set(listGaps(row).map(({ cause }) => text.t(`offsetSummary.cause.${cause}`)));
+    const removed = findRemovedBatch(row);
+    if (removed) causes.add(text.t('logs.removed', { causes: formatRemoval(removed, text) }));
+    const values = { count: row.last - row.first + 1, hasFiles: String(hasFiles) };
+    return [...causes].join('; ') || text.t('logs.noRecord', values);
+  }
+
+  /** Opens the offset summary at a gap, or the inspector for records that were removed later. */
+  function showCause(row: GapRow): void {
+    const removed = listGaps(row).length === 0 && findRemovedBatch(row);
+    if (removed)
+      selection.selectBatch(partition, removed.baseOffset, Math.max(row.first, removed.baseOffset));
+    else if (hasFiles) {
+      onShowSummary();
+      void offsetSummary.explainOffset(partition, row.first);
+    }
   }
 
   function open(row: DataRow): void {
@@ -135,7 +158,7 @@
 </script>
 
 {#snippet statusCell({ batch }: DataRow)}
-  {#if batch.isRemoved && batch.verdict === 'gap'}
+  {#if batch.removedBy && batch.verdict === 'gap'}
     {text.t('ui.notKnown')}
   {:else}
     <Chip glyph={batch.verdict} isFlat />

@@ -3,7 +3,7 @@
 import type { Snippet } from 'svelte';
 import { formatId } from '#core/base/format-message.ts';
 import { isTombstone } from '../../../drawings/record-facts.ts';
-import { formatRecordPart, formatTimestamp } from '../../../i18n/format-record.ts';
+import { formatRecordPart, formatRemoval, formatTimestamp } from '../../../i18n/format-record.ts';
 import { formatOffsets } from '../../../i18n/format-units.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import { createMonoColumn, createNumberColumn } from '../../../ui/table/table-column.ts';
@@ -14,6 +14,7 @@ interface ColumnOptions {
   readonly topic: string;
   readonly statusCell: Snippet<[DataRow]>;
   readonly hasPositions: boolean;
+  readonly hasRemovals: boolean;
   readonly hasDates: () => boolean;
 }
 
@@ -43,6 +44,12 @@ function createSharedColumns(text: Translator, { statusCell, hasDates }: ColumnO
   } satisfies Record<string, LogColumn>;
 }
 
+/** Returns the column that an earlier position needs if records have since been removed. */
+function listRemovalColumn(text: Translator, { hasRemovals }: ColumnOptions): LogColumn[] {
+  const format = (row: DataRow) => formatRemoval(getRowRecord(row) ?? row.batch, text);
+  return hasRemovals ? [{ ...createMonoColumn(text.t('logs.col.removedBy'), format), minWidth: 16 }] : [];
+}
+
 const toOptional = (column: LogColumn): LogColumn => ({ ...column, isOptional: true });
 
 /** Returns the columns for batch rows. */
@@ -59,6 +66,7 @@ export function listBatchColumns(text: Translator, options: ColumnOptions): LogC
     offsets,
     time,
     status,
+    ...listRemovalColumn(text, options),
     count,
     pid,
     epoch,
@@ -96,7 +104,8 @@ export function listRecordColumns(text: Translator, options: ColumnOptions): Log
     note: ({ batch: { marker } }) =>
       marker ? text.t('logs.coordinatorEpoch', { epoch: marker.coordinatorEpoch }) : '',
   };
-  if (isInternal) return [offset, toOptional(time), status, key, value, ...(isStateLog ? [] : [pid, epoch])];
+  const main = [status, ...listRemovalColumn(text, options), key, value];
+  if (isInternal) return [offset, toOptional(time), ...main, ...(isStateLog ? [] : [pid, epoch])];
   const others = options.hasPositions ? [id, position, size] : [id, size];
-  return [offset, time, status, key, value, pid, epoch, sequence, ...others.map(toOptional)];
+  return [offset, time, ...main, pid, epoch, sequence, ...others.map(toOptional)];
 }

@@ -84,7 +84,7 @@ test(`loses only the last steps in ${KILLS} kills`, { timeout: 1_800_000 }, asyn
     expect(story.steps.map(({ seq }) => seq)).toEqual(saved?.steps.map(({ seq }) => seq) ?? []);
     for (const { seq: at, figure } of story.steps)
       expect(JSON.stringify(await client.call('story.scene', { source, at, figure }))).not.toContain(
-        '"isRemoved":true',
+        '"removedBy"',
       );
     await client.call('opened.close', { id: source });
     await vi.waitFor(() => expect(listTemporary()).toEqual([]), WAIT);

@@ -108,7 +108,7 @@ test.each(sample([1, 2, 3, 4, 5, 6], { long: 1 }))(
       expect([replay.title, listRunFiles(next)]).toEqual([expected.title, ['fencepost-run-1.fence']]);
       expect((await list(next)).notices).toEqual([{ kind: 'notSaved' }]);
       const drawn = JSON.stringify(replay.steps.at(-1)?.scene ?? {});
-      expect(drawn).not.toContain('"isRemoved":true');
+      expect(drawn).not.toContain('"removedBy"');
       expect(drawn.match(/"type":"COMMIT"/g) ?? []).toHaveLength(expected.savedCommits);
     }
   },

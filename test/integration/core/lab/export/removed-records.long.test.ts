@@ -70,7 +70,9 @@ test.each([
     const { recorded: run } = (await runRecipe(driver, id)).run;
     const opened = await driver.open(await driver.export({ run, topics: run.topics }));
     const { steps } = await driver.read(opened);
-    expect(JSON.stringify(steps)).toMatch(id === 'compaction' ? /"isRemoved":true/ : /truncated/i);
+    expect(JSON.stringify(steps)).toMatch(
+      id === 'compaction' ? /"removedBy":\["compaction"\]/ : /truncated/i,
+    );
     const live = await listDrawnValues(driver, { subject: 'sandbox' });
     const exported = await listDrawnValues(driver, opened);
     expect(live).toEqual(expect.arrayContaining(exported));

@@ -112,9 +112,12 @@ class Recorder {
     const { calls } = this.driver;
     const { lanes, pages, headline } = await readWindow(calls, ref);
     const bytes = new Map<number, unknown>();
-    for (const { baseOffset, isRemoved, recordCount } of (await this.readLane(ref)).batches)
-      if (!isRemoved && recordCount > 0)
+    for (const { baseOffset, removedBy, recordCount, records } of (await this.readLane(ref)).batches) {
+      // Compaction also rewrites the batch of a tombstone that it keeps.
+      const mayBeRewritten = ref.at !== undefined && records.some(({ value }) => value === null);
+      if (!removedBy && !mayBeRewritten && recordCount > 0)
         bytes.set(baseOffset, await calls['logs.batchBytes']({ ...ref, ...ORDERS, baseOffset }));
+    }
     return { log: { lanes, pages, headline }, bytes };
   }
 }

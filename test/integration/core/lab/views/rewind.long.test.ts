@@ -7,6 +7,7 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { deleteRecords } from '../../../../support/lab/delete-records.ts';
 import { getBroker, getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
 import { exploreSandbox } from '../../../../support/lab/random-sandbox.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
@@ -54,10 +55,8 @@ async function startWriting(brokerCount: BrokerCount, config = {}) {
   const readLane = async (at?: number) => {
     const lanes = driver.calls['lanes.list']({ topics: ['payments'], recordsMax: 20, at });
     return (await driver.sim.settle(Promise.resolve(lanes))).value[0]?.batches.map(
-      ({ baseOffset, verdict, records, isRemoved }) =>
-        [baseOffset, verdict, ...records.map(({ value }) => value), ...(isRemoved ? ['removed'] : [])].join(
-          ' ',
-        ),
+      ({ baseOffset, verdict, records, removedBy = [] }) =>
+        [baseOffset, verdict, ...records.map(({ value }) => value), ...removedBy].join(' '),
     );
   };
   return { driver, sim: driver.sim, lab: driver.sim.lab, producer, readLane };
@@ -78,7 +77,7 @@ test('shows the record that a failover later replaced', async () => {
   lab.faults.remove(fault);
   await driver.send(producer, 'C');
   expect(await readLane()).toEqual(['0 plain A', '1 plain C']);
-  expect(await readLane(at)).toEqual(['0 plain A', '1 plain B removed']);
+  expect(await readLane(at)).toEqual(['0 plain A', '1 plain B truncation']);
   const batch = { topic: 'payments', partition: 0, baseOffset: 1, at };
   await expect(sim.settle(Promise.resolve(driver.calls['logs.batchBytes'](batch)))).rejects.toThrow(LabError);
 });
@@ -106,11 +105,31 @@ test('describes the data of an earlier session, and reports it as unknown once i
   await sim.settle(Promise.resolve(recorder.calls['topics.delete']({ topic: 'payments' })));
   const page = { topic: 'payments', partition: 0, fromOffset: 0, direction: 'up', recordsMax: 10 } as const;
   expect((await recorder.calls['logs.batches']({ ...page, at })).value).toMatchObject([
-    { baseOffset: 0, lastOffset: 1, verdict: 'gap', isRemoved: true },
+    { baseOffset: 0, lastOffset: 1, verdict: 'gap', removedBy: ['topicDeletion'] },
   ]);
 });
 
-test('shows the records that retention and compaction later removed', async () => {
+test('does not show the records of an earlier session as offset gaps before their compaction', async () => {
+  const { driver, sim: earlier, producer } = await startWriting(1, { 'enable.idempotence': 'false' });
+  for (const value of ['A', 'A', 'B']) await driver.send(producer, value);
+  await earlier.settle(earlier.lab.stop());
+  const sim = await SimLab.start(1, { directory: earlier.lab.directory });
+  const { calls, record } = createRecorder(sim);
+  const { at } = await record('start');
+  const log = { topic: 'payments', partition: 0, isConfirmed: true };
+  await sim.settle(
+    Promise.resolve(calls['topics.configure']({ ...log, configs: { 'cleanup.policy': 'compact' } })),
+  );
+  for (const name of ['topics.rollSegment', 'topics.cleanLog'] as const)
+    await sim.settle(Promise.resolve(calls[name](log)));
+  expect(await calls['logs.gaps']({ ...log, at })).toMatchObject({ gaps: [] });
+  expect(await calls['logs.offsetForTime']({ ...log, at, timestampMs: 0 })).toMatchObject({
+    offset: 1,
+    unknown: { offset: 0, removedBy: ['compaction'] },
+  });
+});
+
+test('shows the records that DeleteRecords and compaction later removed', async () => {
   const { driver, sim, lab, producer, readLane } = await startWriting(1, { 'enable.idempotence': 'false' });
   const configure = (overrides: { readonly [key: string]: string }) =>
     getBroker(lab).controller.reconfigureTopics(new Map([['payments', { 'segment.ms': '1', ...overrides }]]));
@@ -122,10 +141,15 @@ test('shows the records that retention and compaction later removed', async () =
   const at = lab.bus.seq;
   configure({ 'cleanup.policy': 'compact,delete', 'min.cleanable.dirty.ratio': '0' });
   const log = getPartitionLog(lab, 'payments', 0);
-  log.deleteRecordsBefore(1);
+  await sim.settle(deleteRecords(lab, 'payments', [1]));
   log.applyRetention();
   await sim.waitFor(async () => expect(await readLane()).toEqual(['2 plain B', '3 plain C']));
-  expect(await readLane(at)).toEqual(['0 plain A removed', '1 plain B removed', '2 plain B', '3 plain C']);
+  expect(await readLane(at)).toEqual([
+    '0 plain A deleteRecords',
+    '1 plain B compaction',
+    '2 plain B',
+    '3 plain C',
+  ]);
 });
 
 test("shows a finished lesson's lanes at its start and at the end of each step", async () => {
