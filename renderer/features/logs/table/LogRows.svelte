@@ -131,13 +131,14 @@
   }
 
   /** Describes the known causes of an offset gap, or just its size if no scan has found a cause. */
-  function formatGapCause(row: GapRow): string {
-    if (row.last < partition.logStartOffset) return text.t('offsetSummary.cause.deleted');
+  function describeGap(row: GapRow) {
+    if (row.last < partition.logStartOffset)
+      return { cause: text.t('offsetSummary.cause.deleted'), isUnknown: false };
     const causes = new Set(listGaps(row).map(({ cause }) => text.t(`offsetSummary.cause.${cause}`)));
     const removed = findRemovedBatch(row);
     if (removed) causes.add(text.t('logs.removed', { causes: formatRemoval(removed, text) }));
     const values = { count: row.last - row.first + 1, hasFiles: String(hasFiles) };
-    return [...causes].join('; ') || text.t('logs.noRecord', values);
+    return { cause: [...causes].join('; ') || text.t('logs.noRecord', values), isUnknown: !!removed };
   }
 
   /** Opens the offset summary at a gap, or the inspector for records that were removed later. */
@@ -193,7 +194,7 @@
       {selectedOffset}
       onSelect={select}
       onOpen={open}
-      {formatGapCause}
+      {describeGap}
       onOpenGap={showCause}
       {empty}
     />

@@ -30,7 +30,7 @@
     /** Called on Enter or a double click on a data row. */
     readonly onOpen: (row: DataRow) => void;
     /** Describes the cause of an offset gap. */
-    readonly formatGapCause: (gap: GapRow) => string;
+    readonly describeGap: (gap: GapRow) => { readonly cause: string; readonly isUnknown: boolean };
     /** Called on Enter or a double click on an offset gap. */
     readonly onOpenGap: (gap: GapRow) => void;
     readonly empty: Snippet;
@@ -45,7 +45,7 @@
     selectedOffset,
     onSelect,
     onOpen,
-    formatGapCause,
+    describeGap,
     onOpenGap,
     empty,
   }: Props = $props();
@@ -231,7 +231,7 @@
                 {:else if row.kind === 'gap'}
                   <OffsetGapRow
                     {row}
-                    cause={formatGapCause(row)}
+                    {...describeGap(row)}
                     columnCount={columns.length}
                     rowIndex={rendered.first + at + 2}
                     hasCursor={rendered.first + at === cursorIndex}

@@ -7,6 +7,8 @@
   interface Props {
     readonly row: GapRow;
     readonly cause: string;
+    /** True if the offsets can have had records at an earlier position. */
+    readonly isUnknown: boolean;
     readonly columnCount: number;
     readonly rowIndex: number;
     readonly hasCursor: boolean;
@@ -14,7 +16,7 @@
     readonly onOpen: () => void;
   }
 
-  const { row, cause, columnCount, rowIndex, hasCursor, onSelect, onOpen }: Props = $props();
+  const { row, cause, isUnknown, columnCount, rowIndex, hasCursor, onSelect, onOpen }: Props = $props();
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (its grid handles the keys) -->
@@ -22,7 +24,9 @@
   <td colspan={columnCount}>
     <div>
       <span class="mono">{formatOffsets(row.first, row.last)}</span>
-      <Chip glyph="gap" isFlat />
+      {#if !isUnknown}
+        <Chip glyph="gap" isFlat />
+      {/if}
       <span>{cause}</span>
     </div>
   </td>
