@@ -114,9 +114,10 @@ export async function runExport(args: ExportArguments): Promise<number> {
       const { data } = args;
       if (data === undefined)
         return run(await openClusterInput(platform, await loadClusterSettings(disk, args), task));
-      return withLogDirectory(disk, resolvePath(data), task, async (directory) =>
-        run(await openDirectoryInput(platform, directory, data, task)),
-      );
+      return withLogDirectory(disk, resolvePath(data), task, async (directory, root) => {
+        if (root !== undefined && isFromSnapshot(args)) await checkSnapshotPartition(root, args);
+        return run(await openDirectoryInput(platform, directory, data, task));
+      });
     });
   } catch (error) {
     progress.clear();
@@ -134,6 +135,15 @@ function isPage({ out, partition }: ExportArguments): boolean {
 
 function isFromSnapshot({ data }: ExportArguments): boolean {
   return data !== undefined && isSnapshotFile(disk, resolvePath(data));
+}
+
+/** Rejects a partition of the log snapshot extracted to `folder`, if it can have records that the user never sent. */
+async function checkSnapshotPartition(folder: string, args: ExportArguments): Promise<void> {
+  if (args.includeUnsentRecords) return;
+  const { readExperimentFile } = await import('#core/snapshot/archive/stored-experiment.ts');
+  const { rejectUnsentRecords } = await import('#core/lab/export/unsent-records.ts');
+  const { topic } = parsePartitionName(args.partition ?? '') as TopicPartition;
+  rejectUnsentRecords(readExperimentFile(disk, folder), [topic]);
 }
 
 /** Rejects a file where a log directory is required, and an output path inside the source or its symlinked partitions. */

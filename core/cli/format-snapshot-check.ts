@@ -67,7 +67,9 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   deletedTopicsOmitted: ({ count }) =>
     `${pluralize(count, 'deleted topic is', 'deleted topics are')} omitted; to include deleted topics, add --include-deleted-topics`,
   unsentRecordsOmitted: ({ count }) =>
-    `${pluralize(count, 'record that was never sent is', 'records that were never sent are')} omitted from the lists; to include whole lists, add --include-unsent-records`,
+    `${pluralize(count, 'record')} of the lists omitted, because no exported step sends ${count === 1 ? 'it' : 'them'}; to include whole lists, add --include-unsent-records`,
+  unsentPatternsOmitted: ({ count }) =>
+    `${pluralize(count, 'pattern')} omitted, because no exported step sends ${count === 1 ? 'it' : 'them'}; to include patterns, add --include-unsent-records`,
   deletedRecordsOmitted: ({ count }) =>
     `${pluralize(count, 'partition')} stored deleted records below the log start offset; they are omitted, and a segment that also has later records is rewritten`,
   deletedRequestsOmitted: ({ count }) =>

@@ -199,7 +199,7 @@ function addRerun(fencepost: Command): void {
     )
     .addOption(createTransactionVersionOption(['0', '1', '2']))
     .option('--out <file>', 'save the new run as a log snapshot (.fence) or a replay page (.html)')
-    .option('--include-unsent-records', 'with --out, also save the records that were never sent', false)
+    .option('--include-unsent-records', 'with --out, also save unsent records and patterns', false)
     .option('--force', 'replace the output file if it exists', false)
     .option('--json', 'print one JSON object instead of text', false)
     .addHelpText(
@@ -396,11 +396,7 @@ function addExport(fencepost: Command): void {
       [],
     )
     .option('--include-deleted-topics', 'also include what the source still has of deleted topics', false)
-    .option(
-      '--include-unsent-records',
-      "also include the records of producers' lists that were never sent",
-      false,
-    )
+    .option('--include-unsent-records', "also include the producers' unsent records and patterns", false)
     .addOption(
       new Option('--part <part>', 'include only this part of the log snapshot; can be repeated')
         .choices(SNAPSHOT_ARCHIVE_PARTS)

@@ -28,22 +28,18 @@ export const OUTPUT_TONE = oneOf('normal', 'signal', 'good', 'rejected');
 /** The producer properties that can hold a credential. */
 const SECRET_KEY = /^(sasl|ssl)\.|password|secret|credential|auth|token/i;
 
-/** Returns producer properties as an export has them: without those that can hold a credential. */
-export function omitSecrets(config: { readonly [key: string]: string }): { [key: string]: string } {
-  return Object.fromEntries(Object.entries(config).filter(([key]) => !SECRET_KEY.test(key)));
-}
-
+/** Producer properties. An export omits those that can hold a credential. */
 const CONFIG: Field<{ readonly [key: string]: string }> = {
   ...v.record(v.string(), name),
-  toExported: omitSecrets,
+  toExported: (config) => Object.fromEntries(Object.entries(config).filter(([key]) => !SECRET_KEY.test(key))),
 };
 
 /** The longest key, value or header of a producer's pattern. */
 export const PATTERN_LENGTH_MAX = 65_536;
 const patternText = textOf(PATTERN_LENGTH_MAX);
 
-/** The settings of a lab process, as in `ProducerSettings`. */
-export const PROCESS_SETTINGS = {
+/** The settings of a lab process that every export may have. None of them may hold the text of a record. */
+const PUBLIC_SETTINGS = {
   name,
   hasOwnName: optional(flag),
   transactionalId: nullable(name),
@@ -56,6 +52,28 @@ export const PROCESS_SETTINGS = {
   profile: optional(oneOf('2.x', '3.x', '4.x')),
   release: optional(name),
   autoRate: optional(decimal),
+  launchTopics: optional(list(struct({ name, createdAtMs: time }))),
+  consumer: optional(
+    struct({
+      role: oneOf('consumer', 'processor'),
+      topic: name,
+      groupId: name,
+      isolation: ISOLATION,
+      commitMode: oneOf('auto', 'manual'),
+    }),
+  ),
+};
+
+const PUBLIC = struct(PUBLIC_SETTINGS);
+
+/** Returns only the fields of `PUBLIC_SETTINGS`. Every export and every diagram, which a web page stores, takes a client's settings from it. */
+export function toPublicSettings(settings: v.InferOutput<typeof PUBLIC>): v.InferOutput<typeof PUBLIC> {
+  return PUBLIC.toExported(settings, { allowsContents: () => false });
+}
+
+/** The settings of a lab process, as in `ProducerSettings`. */
+export const PROCESS_SETTINGS = {
+  ...PUBLIC_SETTINGS,
   template: optional(
     struct({
       key: contentOf(PATTERN_LENGTH_MAX),
@@ -90,16 +108,6 @@ export const PROCESS_SETTINGS = {
         hasDeletedRecords: optional(flag),
       }),
     ),
-  ),
-  launchTopics: optional(list(struct({ name, createdAtMs: time }))),
-  consumer: optional(
-    struct({
-      role: oneOf('consumer', 'processor'),
-      topic: name,
-      groupId: name,
-      isolation: ISOLATION,
-      commitMode: oneOf('auto', 'manual'),
-    }),
   ),
 };
 

@@ -14,6 +14,7 @@ export type LabErrorCode =
   | 'DISK_FAILED'
   | 'DISK_FULL'
   | 'EMPTY_SELECTION'
+  | 'UNSENT_RECORDS'
   | 'EVICTED'
   | 'FAILED'
   | 'ILLEGAL_STATE'

@@ -16,6 +16,11 @@ export function toPatternKey(template: RecordTemplate | undefined): string {
   return JSON.stringify([template?.key, template?.value, template?.headers]);
 }
 
+/** Returns true if a producer has a list, or a pattern other than the default one. */
+export function hasOwnRecords({ template, list }: Pick<ProducerSettings, 'template' | 'list'>): boolean {
+  return list !== undefined || toPatternKey(template ?? DEFAULT_TEMPLATE) !== toPatternKey(DEFAULT_TEMPLATE);
+}
+
 /** Replaces every `{x}` and `{n}` in a text of a record template. */
 export function fillPlaceholders(text: string, { letter, number }: RecordName): string {
   return text.replaceAll('{x}', letter).replaceAll('{n}', String(number));

@@ -144,6 +144,7 @@ export const snapshotContract = {
       partition: partitionNumber,
       ...presentSourceRef,
       ...target,
+      unsentRecords: selection.unsentRecords,
       part: variant('kind', [
         object({ kind: literal('partition') }),
         object({ kind: literal('segment'), baseOffset: integerBetween(0, OFFSET_MAX) }),

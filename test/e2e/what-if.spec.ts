@@ -98,9 +98,9 @@ test('a web page does not inherit the tick for unsent records', async ({ page, l
   await page.getByRole('button', { name: /^Send/ }).first().click();
   await expect(page.getByRole('main')).toContainText('stored a new record');
   await ui.button('Export').click();
-  await dialog.root.getByLabel(/never sent/).check();
+  await dialog.root.getByLabel(/unsent records/).check();
   for (const name of ['Web page', 'Log snapshot']) await dialog.root.getByRole('radio', { name }).check();
-  await expect(dialog.root.getByLabel(/never sent/)).not.toBeChecked();
+  await expect(dialog.root.getByLabel(/unsent records/)).not.toBeChecked();
 });
 
 test('plays a row of the kill table live, from just before the kill', async ({ page, lab }) => {

@@ -63,14 +63,14 @@ export function findStepList({ call, input }: StepAction): ListSetting | undefin
     : undefined;
 }
 
-/** Returns steps in which each that gives a list has its `sentCount`. */
+/** Returns steps in which each that gives a list has its `sentCount`, and its `sentFrom` if that is known. */
 export function withSentCounts(
   steps: readonly ExperimentStep[],
-  countSent: (listId: string) => number,
+  describeSent: (listId: string) => Pick<ExperimentStep, 'sentFrom' | 'sentCount'>,
 ): ExperimentStep[] {
   return steps.map((step) => {
     const list = findStepList(step);
-    return list ? { ...step, sentCount: step.sentCount ?? countSent(list.id) } : step;
+    return list && step.sentCount === undefined ? { ...step, ...describeSent(list.id) } : step;
   });
 }
 

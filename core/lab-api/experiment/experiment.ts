@@ -104,6 +104,8 @@ const stepFields = {
   numbering: v.optional(numbering),
   /** If it gives a list, the number of that list's first records that had been sent by the end. An export cuts the list there. */
   sentCount: v.optional(integerBetween(0, OFFSET_MAX)),
+  /** The first position from which it sent. The records before that were sent from an earlier version of the list, or in an earlier visit. */
+  sentFrom: v.optional(integerBetween(0, OFFSET_MAX)),
   outcome: OUTCOME,
   /** True for a send whose outcome can include records of its producer's earlier sends. */
   hasEarlierRecords: v.optional(v.boolean()),
@@ -191,6 +193,8 @@ const recording = v.object({
   omissions: list(v.picklist(OMISSIONS), OMISSIONS.length),
   /** Version 0.10.0 did not count what the groups received, so its outcomes say nothing about that. */
   countsReceived: v.optional(v.boolean()),
+  /** In a changed run, the topics to which it sends records that the user never sent. They are exported only on request. */
+  unsentTopics: v.optional(list(topic, EXPERIMENT_LIMITS.partitions)),
 });
 
 /** The schema of `Experiment`. */

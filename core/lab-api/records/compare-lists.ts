@@ -16,6 +16,11 @@ export function createRecordTest(others: readonly ListRecord[]): (record: ListRe
   return (record) => texts.has(formatContents(record));
 }
 
+/** Returns the number of records with different contents. */
+export function countDistinctRecords(records: readonly ListRecord[]): number {
+  return new Set(records.map(formatContents)).size;
+}
+
 /** Returns a test of whether a record has the key of one of some others. */
 export function createKeyTest(others: readonly ListRecord[]): (record: ListRecord) => boolean {
   const keys = new Set(others.map(formatKey));

@@ -75,6 +75,8 @@ export const labMessage = defineMessages({
   'lab.noRun': 'The data of run {run} is no longer available.',
   'lab.noScenario': 'Scenario {id} does not exist.',
   'lab.noVariant': 'Scenario {id} has no variant for the selected Kafka version.',
+  'lab.unsentRecords':
+    'This changed run sends records that the original run never sent. To export them, tick the unsent records in the Export dialog, or add --include-unsent-records to the command.',
   'lab.emptySelection': 'Cannot export an empty log snapshot.',
   'lab.tooManyDownloads': '{count} downloads are already pending.',
   'lab.unclosedQuote': 'The quotation mark in "{word}" is not closed. Add the closing one.',

@@ -20,8 +20,8 @@ export type SnapshotSelection = {
   /** Also includes the deleted topics that the selection matches by name, by transactional ID or as a whole. */
   readonly includesDeleted?: boolean | undefined;
   /**
-   * Also includes records of lists that were never sent: those of the lists that producers have at the end, or of all that the experiment
-   * used. Only a saved run has `all`, since those include records that the user has removed.
+   * Also includes the patterns and records that no exported step sends: those that the producers have at the end, or all. Only a saved run
+   * has `all`, since those include records that the user has removed. A changed run that sends such records cannot be exported without it.
    */
   readonly unsentRecords?: 'final' | 'all' | undefined;
   /** In a resolved selection, the keys of its deleted topics. */
@@ -145,6 +145,7 @@ export type SnapshotCheckName =
   | 'deletedTopicsOmitted'
   /** `count`: these records of producers' lists were never sent, and are omitted. */
   | 'unsentRecordsOmitted'
+  | 'unsentPatternsOmitted'
   /** `count`: these partitions stored records below their log start offset. Those are omitted, so one segment of each may be rewritten. */
   | 'deletedRecordsOmitted'
   /** `count`: requests are omitted from the capture, because they can contain records that DeleteRecords removed. */
@@ -214,8 +215,13 @@ export type SnapshotPlanView = {
   readonly stepCount: number;
   /** The number of kept questions whose steps it has. */
   readonly questionCount: number;
-  /** The number of records of producers' lists that have not been sent, and that `unsentRecords` can add to a log snapshot. */
+  /** The number of different records that its steps send from lists. A log snapshot has them even if its logs no longer do. */
+  readonly sentRecordCount: number;
+  /** The numbers of records of lists and of patterns that no exported step sends, and that `unsentRecords` adds to a log snapshot. */
   readonly unsentRecordCount: number;
+  readonly unsentPatternCount: number;
+  /** True for a changed run that sends records which the user never sent. Its export needs `unsentRecords` or redaction. */
+  readonly needsUnsentRecords: boolean;
   /** How much of the experiment a log snapshot has unless it is redacted, or why it has none. */
   readonly experiment: 'whole' | 'partial' | MissingReason;
   /** The notes whose step or record it does not have. */

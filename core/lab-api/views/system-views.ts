@@ -49,7 +49,7 @@ export type SystemClient = ClientSummary & {
   readonly wait?: ConsumerWait | undefined;
   /** The time (epoch ms) at which its group removes it, while it is a member although its heartbeats have stopped. */
   readonly expiresAtMs?: number | undefined;
-  /** Null for an external client. */
+  /** Without its pattern or list. Null for an external client. */
   readonly settings: ProducerSettings | null;
   /** Null for a producer, and for an external client, whose application the lab cannot observe. */
   readonly consumption: Pick<ConsumptionView, 'receivedCount' | 'records'> | null;

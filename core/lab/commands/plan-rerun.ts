@@ -15,11 +15,12 @@ import type { WhatIf } from '#core/lab-api/experiment/what-if.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { Note, StoryText } from '#core/lab-api/views/story-views.ts';
+import { findUnsentTopics } from '#core/snapshot/scope/sent-records.ts';
 import type { LabClientOptions } from '../clients/lab-clients.ts';
 import type { Lab } from '../lab.ts';
 import { checkChanges, readPart } from '../result/ask.ts';
 import type { Question, RerunPlan, StepNote } from '../result/rerun.ts';
-import { readScript, type ScriptSource } from '../result/script.ts';
+import { readScript, type Script, type ScriptSource } from '../result/script.ts';
 import type { Source, SourceExperiment } from '../sources/source.ts';
 import { listMoments } from '../views/moments/list-moments.ts';
 import { findNotedMoment } from '../views/story/noted-moment.ts';
@@ -78,12 +79,18 @@ export async function planRerun(
   const question = await readQuestion(lab, source, options, task);
   const { experiment, lists, changes, unticked } = question;
   const simulate = requireNonNull(lab.simulate, 'a simulator');
+  const mark = (played: Script, base: Script = question): Experiment => ({
+    ...played.experiment,
+    unsentTopics: [
+      ...new Set([...(base.experiment.unsentTopics ?? []), ...findUnsentTopics(question, played)]),
+    ],
+  });
   const { kill, choice } = options;
   if (kill && choice) {
     const killed = await simulate({ experiment, lists, kill, choice }, { signal: task.signal });
     if ('failure' in killed) throw labError('CANNOT_CONTINUE', killed.failure);
     const index = killed.experiment.steps.findLastIndex(({ call }) => call === 'producers.kill');
-    return { ...killed, title, firstStop: index + 1, notes: [], isOriginal: false };
+    return { ...killed, experiment: mark(killed), title, firstStop: index + 1, notes: [], isOriginal: false };
   }
   const { steps } = (await requireExperiment(source, task)).experiment;
   // The notes on the other parts stay with the original.
@@ -97,7 +104,9 @@ export async function planRerun(
     return { title, experiment, lists, firstStop, notes: stepNotes, isOriginal: true };
   const answer = await simulate(question, { signal: task.signal });
   if ('failure' in answer) throw labError('CANNOT_CONTINUE', answer.failure);
-  const { base, changed, slide } = answer;
+  const { changed, slide } = answer;
+  // A changed run has its base, which can itself send other records once steps are unticked.
+  const base = { ...answer.base, experiment: mark(answer.base) };
   const recording = changed?.recording ?? base;
   const originalNumbers =
     changed?.recording.numbers.map((number) => base.numbers[number - 1] ?? 1) ?? base.numbers;
@@ -108,7 +117,7 @@ export async function planRerun(
     (experiment.steps[number - 1]?.origin === 'timer' && !unticked.includes(number));
   const plan = {
     title,
-    experiment: recording.experiment,
+    experiment: mark(recording, base),
     lists: recording.lists,
     firstStop: findNumber(firstStop - 1) + 1,
     notes: stepNotes.flatMap((note) =>

@@ -7,7 +7,9 @@ import { LabError } from '#core/lab-api/lab-error.ts';
 import type { ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import type { ExportedList } from '#core/snapshot/archive/list-file.ts';
-import { type AskingLab, answerWhatIf } from '../result/ask.ts';
+import type { SandboxSource } from '#core/snapshot/scope/select-sandbox.ts';
+import { findUnsentTopics, hasUnsentPattern } from '#core/snapshot/scope/sent-records.ts';
+import { type AskingLab, answerWhatIf, checkChanges, readPart } from '../result/ask.ts';
 
 /** Returns the questions whose steps an export has. Another step could have the same name there, so they are compared by time. */
 export function selectQuestions(
@@ -28,6 +30,31 @@ export function selectQuestions(
   });
 }
 
+/**
+ * Returns the questions whose changed run sends no pattern that the user never sent. An export lacks such a pattern, so its steps would
+ * send another one instead, and give another answer.
+ */
+export async function omitUnsentQuestions(
+  lab: AskingLab,
+  questions: readonly WhatIf[],
+  { experiment: view, readList = async () => [] }: SandboxSource,
+  { signal }: Task,
+): Promise<readonly WhatIf[]> {
+  if ('missing' in view) return [];
+  const needsUnsent = async (question: WhatIf) => {
+    const script = await readPart({ ...view, readList }, question);
+    if (question.kill || !hasUnsentPattern(script.experiment)) return false;
+    const changes = await checkChanges(lab, script.experiment, question);
+    const answer = await lab.simulate?.({ ...script, changes, unticked: [] }, { signal });
+    const changed = answer && 'changed' in answer ? answer.changed?.recording : undefined;
+    return changed !== undefined && findUnsentTopics(script, changed).length > 0;
+  };
+  const kept: WhatIf[] = [];
+  for (const question of questions)
+    if ((await needsUnsent(question).catch(ignoreLabError)) === false) kept.push(question);
+  return kept;
+}
+
 /** Returns the slides of the questions that can be answered. One that needs a record which the export lacks cannot. */
 export async function answerQuestions(
   lab: AskingLab,
@@ -42,21 +69,20 @@ export async function answerQuestions(
     all.find((list) => list.id === id)?.records ?? [];
   task.beginPhase('compare', questions.length);
   for (const question of questions) {
-    try {
-      const { view } = await answerWhatIf(lab, { ...experiment, readList }, question, {
-        signal: task.signal,
-      });
-      if ('scene' in view)
-        slides.set(question, {
-          narration: { kind: 'text', ...view.text, isAnswer: true },
-          scene: view.scene,
-        });
-    } catch (error) {
-      if (!(error instanceof LabError)) throw error;
-    }
+    const { view } =
+      (await answerWhatIf(lab, { ...experiment, readList }, question, { signal: task.signal }).catch(
+        ignoreLabError,
+      )) ?? {};
+    if (view && 'scene' in view)
+      slides.set(question, { narration: { kind: 'text', ...view.text, isAnswer: true }, scene: view.scene });
     await task.yieldIfDue(1);
   }
   return slides;
+}
+
+/** A question that does not apply is left out like one without an answer. */
+function ignoreLabError(error: unknown): undefined {
+  if (!(error instanceof LabError)) throw error;
 }
 
 /** Returns the check that reports the questions which an export leaves out, if there are any. */

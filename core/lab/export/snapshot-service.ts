@@ -38,7 +38,7 @@ import { findRemovedNotes } from '#core/snapshot/scope/deleted-records.ts';
 import { findScope } from '#core/snapshot/scope/find-scope.ts';
 import { listExportedNames } from '#core/snapshot/scope/list-exported-names.ts';
 import { narrowHistory } from '#core/snapshot/scope/narrow-history.ts';
-import { selectSandbox } from '#core/snapshot/scope/select-lists.ts';
+import { selectSandbox } from '#core/snapshot/scope/select-sandbox.ts';
 import type { SourceTopic } from '#core/snapshot/scope/topic-choice.ts';
 import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
 import { isCoordinatorTopic, readPrefix } from '#core/snapshot/source/log-snapshot.ts';
@@ -58,10 +58,11 @@ import { ArchiveOpener } from './archive-opener.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
-import { answerQuestions, checkQuestions, selectQuestions } from './kept-questions.ts';
+import { answerQuestions, checkQuestions, omitUnsentQuestions, selectQuestions } from './kept-questions.ts';
 import { withPrivateSnapshot } from './private-snapshot.ts';
 import { readSourceTopics } from './read-source-topics.ts';
 import { toSnapshotError } from './snapshot-error.ts';
+import { rejectUnsentRecords, sendsUnsentRecords } from './unsent-records.ts';
 import { type ReplayContents, writeReplay } from './write-replay.ts';
 
 /** The parts of `Lab` that `SnapshotService` uses. */
@@ -183,7 +184,11 @@ export class SnapshotService {
       topicKeys: selected.choice.selected.map(({ key }) => key),
       partitions: logs.partitions,
       name: nameRun(kept),
-      unsentRecordCount: sandbox.unsentCount,
+      ...sandbox.counts,
+      needsUnsentRecords: sendsUnsentRecords(
+        experiment,
+        selected.choice.selected.map(({ name }) => name),
+      ),
       experiment:
         'missing' in sandbox.experiment
           ? sandbox.experiment.missing
@@ -266,6 +271,11 @@ export class SnapshotService {
       );
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
+      if (!selection.unsentRecords && !options.redact)
+        rejectUnsentRecords(
+          experiment,
+          selected.choice.selected.map(({ name }) => name),
+        );
       const told = await this.#readStory(options, { source, selected }, task);
       const prepared = await this.#addAnswers({ source, selected, experiment, options, task, ...told });
       if (format === 'fence') return this.#writeSnapshot(prepared, path);
@@ -297,7 +307,10 @@ export class SnapshotService {
     const sandbox = await selectSandbox({ ...source, experiment, omittedLogs }, selected, history, scope);
     const kept = selectQuestions(all, experiment, sandbox.experiment);
     const isSaved = selected.unsentRecords === 'all' && format !== 'html';
-    const slides = isSaved ? undefined : await answerQuestions(this.#lab, kept, sandbox, task);
+    const asked = selected.unsentRecords
+      ? kept
+      : await omitUnsentQuestions(this.#lab, kept, { experiment, readList: source.readList }, task);
+    const slides = isSaved ? undefined : await answerQuestions(this.#lab, asked, sandbox, task);
     const questions = slides ? [...slides.keys()] : kept;
     return {
       ...prepared,
@@ -395,10 +408,12 @@ export class SnapshotService {
 
   /** Exports a partition, a segment or a record range to a file. */
   save(
-    part: LogPartSelection,
+    { unsentRecords, ...part }: LogPartSelection & Pick<SnapshotSelection, 'unsentRecords'>,
     options: { readonly path: string | null; readonly control?: TaskControl | undefined },
   ): Promise<ExportedFileView> {
     return this.#runExport(options, getExportFileName(part), async (path, task) => {
+      const source = await this.#lab.getSource(part);
+      if (!unsentRecords) rejectUnsentRecords(await source.readExperiment?.(task), [part.topic]);
       return exportLogPart(this.#lab, this.#host, { ...part, path, task });
     });
   }

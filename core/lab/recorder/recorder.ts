@@ -115,7 +115,7 @@ export class Recorder {
     return {
       brokerCount: cluster.control?.brokers().length === 3 ? 3 : 1,
       transactionVersion: this.#start?.transactionVersion ?? 2,
-      steps: withSentCounts(steps, (id) => processes.lists.sentCounts.get(id) ?? 0),
+      steps: withSentCounts(steps, (id) => processes.lists.describeSent(id)),
       omissions: [...this.#omissions],
       countsReceived: true,
     };

@@ -1,6 +1,6 @@
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { Experiment } from '#core/lab-api/experiment/experiment.ts';
-import { findLaunched, findStepList, isSend } from '#core/lab-api/experiment/experiment-clients.ts';
+import { findLaunched, isSend, withSentCounts } from '#core/lab-api/experiment/experiment-clients.ts';
 import { NO_OUTCOME } from '#core/lab-api/experiment/outcome.ts';
 import type { StepAction, StepInput } from '#core/lab-api/experiment/step-inputs.ts';
 import type { LabProcess } from '../clients/producers/lab-process.ts';
@@ -39,20 +39,19 @@ export function recordUsedEdits(lab: RecordingLab, { action, processIds = [] }: 
 }
 
 /**
- * Returns an experiment that ends with the lists that no command has used yet. A run of it would otherwise end with an earlier version,
+ * Returns an experiment that ends with the patterns and lists that no command has used yet. A run of it would otherwise end with an earlier version,
  * and export that as an exercise.
  */
-export function addUnusedLists(lab: ObservedLab, experiment: Experiment): Experiment {
+export function addUnusedEdits(lab: ObservedLab, experiment: Experiment): Experiment {
   const last = experiment.steps.at(-1);
   if (last === undefined || experiment.omissions.includes('laterSteps')) return experiment;
   const steps = [...experiment.steps];
   const letters = new Set(steps.flatMap(({ started }) => started));
-  const given = new Set<string>();
+  const given = new Set<LabProcess>();
   for (const process of lab.processes.all().filter(({ label }) => letters.has(label))) {
     const action = toAction(lab, process);
-    const list = action && findStepList(action);
-    if (!action || !list || given.has(list.id)) continue;
-    given.add(list.id);
+    if (!action?.input.records || given.has(process)) continue;
+    for (const each of lab.processes.listInstances(process)) given.add(each);
     const { waiting, autoSends, outOfSync, busy } = last;
     steps.push({
       ...action,
@@ -61,11 +60,10 @@ export function addUnusedLists(lab: ObservedLab, experiment: Experiment): Experi
       topics: dateTopics(lab.cluster, listTopicNames(action, [process])),
       seq: lab.history.last,
       atMs: lab.history.timeAt(lab.history.last) ?? last.atMs,
-      sentCount: lab.processes.lists.sentCounts.get(list.id) ?? 0,
       outcome: NO_OUTCOME,
     });
   }
-  return { ...experiment, steps };
+  return { ...experiment, steps: withSentCounts(steps, (id) => lab.processes.lists.describeSent(id)) };
 }
 
 function recordEdit(lab: RecordingLab, process: LabProcess): void {
@@ -75,7 +73,10 @@ function recordEdit(lab: RecordingLab, process: LabProcess): void {
   lab.recorder.add({ action, processIds: [process.id] });
 }
 
-function toAction({ processes }: ObservedLab, process: LabProcess): StepAction | undefined {
+function toAction(
+  { processes }: ObservedLab,
+  process: LabProcess,
+): StepAction<'producers.setRecords'> | undefined {
   const edit = EDITS.get(process);
   // The list can have been started again since.
   const furthest = Math.max(...processes.listInstances(process).map(({ listPosition }) => listPosition));

@@ -14,7 +14,7 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import { listDrafts, listPositionNotes, listTitledRecipes } from '../notes/drafts.ts';
-import { addUnusedLists } from '../recorder/unused-edits.ts';
+import { addUnusedEdits } from '../recorder/unused-edits.ts';
 import { toLogSource } from '../recording/cluster-source.ts';
 import { createPresentState } from '../recording/lab-state.ts';
 import { createPastState, type RecordedCluster } from '../recording/past-state.ts';
@@ -67,12 +67,13 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
     async readExperiment() {
       if (fetcher) return { missing: 'remote' };
       const recorded = lab.recorder.read();
-      const experiment = addUnusedLists(lab, recorded);
+      const experiment = addUnusedEdits(lab, recorded);
       if (experiment.steps.length === 0) return { missing: 'empty' };
       // A run with a step of the user's is no longer its base with changes.
       const base = experiment.steps.length === recorded.steps.length ? lab.rerun?.readBase() : undefined;
+      const unsentTopics = lab.rerun?.plan.experiment.unsentTopics;
       return {
-        experiment: { ...experiment, ...(base && { base }) },
+        experiment: { ...experiment, ...(base && { base }), ...(unsentTopics && { unsentTopics }) },
         readList: (list) => readList(lab, list),
       };
     },

@@ -73,7 +73,9 @@ export async function createOpenedSource(
       const loaded = (await opened.archive?.readExperiment(task)) ?? { missing: 'empty' };
       if ('missing' in loaded) return loaded;
       const { experiment, lists } = loaded;
-      const steps = withSentCounts(experiment.steps, (id) => findFurthestPosition(id, whole));
+      const steps = withSentCounts(experiment.steps, (id) => ({
+        sentCount: findFurthestPosition(id, whole),
+      }));
       return { experiment: { ...experiment, steps }, readList: async ({ id }) => lists.get(id) ?? [] };
     },
     readRecording: async () => recording,

@@ -47,6 +47,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   selectedByName: { count: number },
   deletedTopicsOmitted: { count: number },
   unsentRecordsOmitted: { count: number },
+  unsentPatternsOmitted: { count: number },
   deletedRecordsOmitted: { count: number },
   deletedRequestsOmitted: { count: number },
   notFilterable: { file: text, bytes: number },

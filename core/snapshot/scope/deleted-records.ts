@@ -15,7 +15,7 @@ import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import type { RecordedFrame, SnapshotHistory } from '../archive/write-archive.ts';
 import { tryCodec } from './coordinator-records.ts';
-import { listRecordTopics, omitContents } from './narrow-history.ts';
+import { listRecordTopics } from './narrow-history.ts';
 import type { TopicChoice } from './topic-choice.ts';
 
 const NO_CONTENTS = { key: null, value: null };
@@ -38,8 +38,7 @@ export async function omitDeletedContents(
   task: Task,
 ): Promise<SnapshotHistory> {
   const startOffsets = findStartOffsets(history, choice);
-  if (startOffsets.size === 0 && ![...history.baseline, ...history.events].some(hasDeletedTemplate))
-    return history;
+  if (startOffsets.size === 0) return history;
   const eraser = new ContentEraser(history, choice, redactor, startOffsets);
   const eraseAll = async (events: readonly AnyEvent[]) => {
     const erased: AnyEvent[] = [];
@@ -99,11 +98,6 @@ function findStartOffsets(
     offsets.set(key, Math.max(offsets.get(key) ?? 0, deletion.endOffset));
   }
   return new Map([...offsets].filter(([, offset]) => offset > 0));
-}
-
-/** Returns true for settings whose pattern or list made records before a deletion, which can have been in an earlier visit. */
-function hasDeletedTemplate({ type, data }: AnyEvent): boolean {
-  return type === 'process.configured' && data.recordTopics?.some((each) => each.hasDeletedRecords) === true;
 }
 
 /** Identifies a partition among those of all topics that have had its name. */
@@ -180,12 +174,9 @@ class ContentEraser {
               : record,
           ),
         });
-      case 'process.configured': {
+      case 'process.configured':
         if (this.#topics.has(data.consumer?.topic ?? '')) this.#readers.add(data.process);
-        const topics = data.recordTopics?.map(({ name }) => name) ?? [data.topic];
-        const isDeletedLater = topics.some((name) => isDeletedSince(this.#history, { name }, seq));
-        return isDeletedLater || hasDeletedTemplate(event) ? { ...event, data: omitContents(data) } : event;
-      }
+        return event;
       case 'process.output':
         return this.#readers.has(data.process) ? empty() : event;
       default:

@@ -1,7 +1,7 @@
 /** Applies the scope of an export to its events and captured requests. */
 import type { Task } from '#core/base/task.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import type { EventPayload, EventType } from '#core/events/events.ts';
+import type { EventType } from '#core/events/events.ts';
 import type { DatedTopic } from '#core/lab-api/views/lab-views.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
@@ -42,15 +42,6 @@ export const FILTERABLE_APIS = new Set([
 ]);
 /** Kafka's `ConfigResource.Type.GROUP`. */
 const GROUP_RESOURCE_TYPE = 32;
-
-/** Returns a client's settings without the contents of its pattern, and without the name and fields of its list's file. */
-export function omitContents({ template, list, ...settings }: EventPayload<'process.configured'>) {
-  return {
-    ...settings,
-    list: list && { ...list, name: '', reading: { form: list.reading.form } },
-    recordTopics: list && settings.recordTopics,
-  };
-}
 
 /** Returns the names in an event and the topics of its request. An incremental fetch has its topics only in the response. */
 export function listEventNames(
@@ -112,20 +103,16 @@ function narrowEvent(event: AnyEvent, names: readonly Name[], scope: NameScope):
   return isRelevant ? narrow(event, allows) : undefined;
 }
 
-/**
- * Clears the side of a processor that is out of scope, so that the other side can still be replayed. A client outlives its topic, so it
- * keeps the name for the next one, but not the records.
- */
-function clearSettings({ seq, data: settings }: LabEvent<'process.configured'>, scope: NameScope) {
+/** Clears the side of a processor that is out of scope, so that the other side can still be replayed. */
+function clearSettings({ data: settings }: LabEvent<'process.configured'>, scope: NameScope) {
   const { topic, consumer, recordTopics, launchTopics } = settings;
   const clear = (...name: Name) => (scope.allows(name) ? name[1] : '');
   const isWhole = ({ name, createdAtMs }: DatedTopic) => scope.at({ atMs: createdAtMs }).isWhole(name);
-  const keepsContents = recordTopics?.every(isWhole) ?? scope.at({ seq }).isWhole(topic);
-  const kept = keepsContents ? settings : omitContents(settings);
   return {
-    ...kept,
+    ...settings,
+    template: narrow(settings.template, scope.allows),
     topic: clear('topic', topic),
-    recordTopics: kept.recordTopics?.filter(isWhole),
+    recordTopics: recordTopics?.filter(isWhole),
     launchTopics: launchTopics?.filter(({ name, createdAtMs }) =>
       scope.at({ atMs: createdAtMs }).allows(['topic', name]),
     ),

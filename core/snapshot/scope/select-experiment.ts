@@ -2,7 +2,6 @@
  * Decides which steps of an experiment an export may have. A client is kept or left out with all its steps, because a part of them could
  * not be played. It is left out if it used a topic that is not exported, or if its pattern or list can have a deleted record.
  */
-import { omitSecrets } from '#core/events/client-fields.ts';
 import type {
   Experiment,
   ExperimentStep,
@@ -16,13 +15,15 @@ import {
 } from '#core/lab-api/experiment/experiment-clients.ts';
 import { findStep, listTopics } from '#core/lab-api/experiment/experiment-parts.ts';
 import { addOutcomes } from '#core/lab-api/experiment/outcome.ts';
+import { hasOwnRecords } from '#core/lab-api/record-template.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { formatExperiment, parseExperiment } from '../archive/stored-experiment.ts';
 import type { SnapshotHistory } from '../archive/write-archive.ts';
 import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts';
+import { listSharedTopics, type RecordSettings, selectSettings, toRecordsKey } from './client-settings.ts';
 import { isDeletedSince } from './deleted-records.ts';
 import { listNames, type NameScope } from './names.ts';
-import { listSharedTopics } from './private-settings.ts';
+import { toSentPattern } from './sent-records.ts';
 import {
   type TracedClient,
   type TracedRecords,
@@ -35,6 +36,8 @@ import {
 interface Export extends ResolvedSelection {
   readonly history: SnapshotHistory;
   readonly scope: NameScope | null | undefined;
+  /** The `toRecordsKey` of each pattern and list that a producer has at the end, if the export includes unsent records. */
+  readonly finalKeys: ReadonlySet<string>;
 }
 
 /** Returns the part of a source's experiment that an export has, exactly as a reader of the file gets it. */
@@ -42,13 +45,13 @@ export function selectExperiment(
   view: ExperimentView,
   selected: ResolvedSelection,
   history: SnapshotHistory | null,
-  scope: NameScope | null | undefined,
+  { scope, finalKeys }: Pick<Export, 'scope' | 'finalKeys'>,
 ): ExperimentView {
   if ('missing' in view) return view;
   const { selection } = selected;
   if (history === null || !hasPart(selection, 'logs') || !hasPart(selection, 'timeline'))
     return { missing: 'unexported' };
-  const exported = { ...selected, history, scope };
+  const exported = { ...selected, history, scope, finalKeys };
   const { base, ...own } = view.experiment;
   const experiment = new StepSelector(own, exported).select();
   const { steps, omissions } = experiment;
@@ -130,7 +133,7 @@ class StepSelector {
       }
     }
     const steps: ExperimentStep[] = [];
-    for (const step of this.#kept)
+    for (const step of traceClients(this.#kept).map((traced) => this.#selectRecords(traced)))
       if (isEmptyEdit(step) && !hasEffect(step)) continueLast(steps, step);
       else steps.push(step);
     const isRelevant = (omission: Omission) =>
@@ -141,7 +144,40 @@ class StepSelector {
       this.#experiment.omissions.filter((each) => !filter?.start || isRelevant(each)),
     );
     if (isPartial) omissions.add('unexported');
-    return { ...this.#experiment, transactionVersion, steps, omissions: [...omissions] };
+    const unsentTopics = this.#experiment.unsentTopics?.filter((name) => listTopics(steps).includes(name));
+    return { ...this.#experiment, transactionVersion, steps, omissions: [...omissions], unsentTopics };
+  }
+
+  /** Leaves a step the public settings of its clients, and of their patterns and lists only what the kept steps send. */
+  #selectRecords({ step, given }: TracedStep): ExperimentStep {
+    const { unsentRecords, finalKeys } = this.#export;
+    const select = (letter = ''): RecordSettings => {
+      const records = given.get(letter);
+      if (records === undefined) return {};
+      if (unsentRecords === 'all' || !hasOwnRecords(records) || finalKeys.has(toRecordsKey(records)))
+        return records;
+      return { template: toSentPattern(records), list: records.sends.size > 0 ? records.list : undefined };
+    };
+    const narrow = (settings: ProducerSettings, index = 0) =>
+      selectSettings(settings, select(step.started[index]));
+    switch (step.call) {
+      case 'producers.start':
+        return { ...step, input: narrow(step.input) };
+      case 'producers.configure':
+      case 'clients.restore':
+        return { ...step, input: { ...step.input, settings: narrow(step.input.settings) } } as ExperimentStep;
+      case 'sandbox.load':
+        return { ...step, input: { ...step.input, producers: step.input.producers.map(narrow) } };
+      case 'producers.setRecords': {
+        const { template, list } = select(step.input.process);
+        return {
+          ...step,
+          input: { ...step.input, records: template ? { template } : list && step.input.records },
+        };
+      }
+      default:
+        return step;
+    }
   }
 
   #listTopics({ topics, seq }: ExperimentStep): readonly UsedTopic[] {
@@ -159,7 +195,7 @@ class StepSelector {
   }
 
   #isPrivate({ start, topics, records }: TracedClient): boolean {
-    const { history, unsentRecords } = this.#export;
+    const { history, finalKeys } = this.#export;
     // A client of an earlier visit has topics that no step names.
     const restored = start.call === 'clients.restore' ? start.input.settings : undefined;
     const earlier = restored
@@ -167,8 +203,8 @@ class StepSelector {
       : [];
     const all = [...topics, ...earlier.map((topic) => ({ ...topic, seq: 0 }))];
     const hasDeleted = (each: TracedRecords) =>
-      each.hasContents &&
-      isUsed(each, unsentRecords !== undefined) &&
+      hasOwnRecords(each) &&
+      (each.sends.size > 0 || finalKeys.has(toRecordsKey(each))) &&
       all.some((topic) => isDeletedSince(history, topic, restored ? 0 : each.seq));
     return (
       start.seq < this.#sinceSeq || !all.every((topic) => this.#isSelected(topic)) || records.some(hasDeleted)
@@ -225,7 +261,7 @@ class StepSelector {
 
   /** Removes what a step has of other clients and topics. It lasts until `endSeq`. */
   #narrow(traced: TracedStep, endSeq: number): ExperimentStep {
-    const { history, choice, unsentRecords } = this.#export;
+    const { history, choice } = this.#export;
     const { step, clients } = traced;
     const has = (letter: string) => this.#hasClient(traced, letter);
     const isOwn = ({ process }: { readonly process: string }) => has(process);
@@ -243,12 +279,7 @@ class StepSelector {
       });
     return {
       ...step,
-      input: narrowInput(
-        traced,
-        has,
-        (topic) => topics.some(({ name }) => name === topic),
-        unsentRecords !== undefined,
-      ),
+      input: narrowInput(step, has, (topic) => topics.some(({ name }) => name === topic)),
       topics,
       started: step.started.filter(has),
       autoSends: step.autoSends?.filter(isOwn),
@@ -295,51 +326,20 @@ function hasEffect({ outcome: { records, errors, fenced } }: ExperimentStep): bo
   return records.some((row) => !row.isUncounted) || errors.length + fenced.length > 0;
 }
 
-/** Returns true if a pattern or list was sent from or, in an export with unsent records, is a producer's last. */
-function isUsed(records: TracedRecords, hasUnsentRecords: boolean): boolean {
-  const isLast = [...records.holders].some((holder) => holder.records.at(-1) === records);
-  return records.sends.size > 0 || (hasUnsentRecords && isLast);
-}
-
 function isEmptyEdit({ call, input }: ExperimentStep): boolean {
   return call === 'producers.setRecords' && (input.records ?? input.count ?? input.perSecond) === undefined;
 }
 
-/**
- * Returns a step's input with only the exported clients and topics. It also removes credentials, and
- * each pattern or list that is not used.
- */
+/** Returns a step's input with only the exported clients and topics. */
 function narrowInput(
-  { step: { call, input, started }, given }: TracedStep,
+  { call, input, started }: ExperimentStep,
   hasClient: (letter: string) => boolean,
   hasTopic: (topic: string) => boolean,
-  hasUnsentRecords: boolean,
 ): ExperimentStep['input'] {
-  const isNeeded = (letter = '') => {
-    const records = given.get(letter);
-    return records && (!records.hasContents || isUsed(records, hasUnsentRecords));
+  if (call === 'sandbox.unload') return { processes: input.processes.filter(hasClient) };
+  if (call !== 'sandbox.load') return input;
+  return {
+    topics: input.topics.filter(({ name }) => hasTopic(name)),
+    producers: input.producers.filter((_, index) => hasClient(started[index] ?? '')),
   };
-  const narrow = <Settings extends ProducerSettings>(settings: Settings, index = 0): Settings => ({
-    ...settings,
-    config: omitSecrets(settings.config),
-    ...(!isNeeded(started[index]) && { template: undefined, list: undefined, recordTopics: undefined }),
-  });
-  switch (call) {
-    case 'producers.start':
-      return narrow(input);
-    case 'producers.configure':
-    case 'clients.restore':
-      return { ...input, settings: narrow(input.settings) };
-    case 'producers.setRecords':
-      return isNeeded(input.process) ? input : { ...input, records: undefined };
-    case 'sandbox.unload':
-      return { processes: input.processes.filter(hasClient) };
-    case 'sandbox.load':
-      return {
-        topics: input.topics.filter(({ name }) => hasTopic(name)),
-        producers: input.producers.map(narrow).filter((_, index) => hasClient(started[index] ?? '')),
-      };
-    default:
-      return input;
-  }
 }

@@ -2,18 +2,16 @@
 import type { ExperimentStep } from '#core/lab-api/experiment/experiment.ts';
 import { isSend, listActors, listClients } from '#core/lab-api/experiment/experiment-clients.ts';
 import type { StepCall } from '#core/lab-api/experiment/step-inputs.ts';
-import { DEFAULT_TEMPLATE, listNamedTopics, toPatternKey } from '#core/lab-api/record-template.ts';
+import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import type { DatedTopic, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 
 /** A topic as the step at a position names it. */
 export type UsedTopic = DatedTopic & { readonly seq: number };
 
 /** A pattern or a list, which the instances of a producer share. */
-export interface TracedRecords {
+export interface TracedRecords extends Pick<ProducerSettings, 'template' | 'list'> {
   /** The position of the step that set it. */
   readonly seq: number;
-  /** False for the default pattern. */
-  readonly hasContents: boolean;
   readonly holders: Set<TracedClient>;
   /** The kinds of steps that sent from it. An auto-send counts as `producers.startAuto`. */
   readonly sends: Set<StepCall>;
@@ -68,23 +66,18 @@ export function traceClients(steps: readonly ExperimentStep[]): readonly TracedS
       given.set(input.process, records);
     }
     // An auto-send goes on with whatever its producer is given.
-    const automatic = step.outcome.records.flatMap((row) =>
-      row.isUncounted && row.count > 0 ? (clients.get(row.process) ?? []) : [],
-    );
-    for (const { records } of automatic) records.at(-1)?.sends.add('producers.startAuto');
+    // The end of its earlier transaction only moves records to another status, and so adds up to 0.
+    const automatic = step.outcome.records.filter(({ isUncounted }) => isUncounted);
+    for (const [process, rows] of Map.groupBy(automatic, (row) => row.process))
+      if (rows.reduce((sum, { count }) => sum + count, 0) > 0)
+        clients.get(process)?.records.at(-1)?.sends.add('producers.startAuto');
     if (isSend(step)) actor?.records.at(-1)?.sends.add(call);
     return { step, clients: new Map(clients), given };
   });
 }
 
 function createRecords(seq: number, { template, list }: Pick<ProducerSettings, 'template' | 'list'>) {
-  const isOwnPattern = toPatternKey(template ?? DEFAULT_TEMPLATE) !== toPatternKey(DEFAULT_TEMPLATE);
-  return {
-    seq,
-    hasContents: isOwnPattern || list !== undefined,
-    holders: new Set<TracedClient>(),
-    sends: new Set<StepCall>(),
-  };
+  return { seq, template, list, holders: new Set<TracedClient>(), sends: new Set<StepCall>() };
 }
 
 function give(records: TracedRecords, client: TracedClient): void {

@@ -3,13 +3,13 @@ import { type RedactedArchiveTarget, writeRedactedArchive } from '../redact/reda
 import { Redactor } from '../redact/redactor.ts';
 import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts';
 import { trimLogs } from '../source/trim-logs.ts';
+import { selectHistorySettings } from './client-settings.ts';
 import type { ScannedLogs } from './coordinator-records.ts';
 import { omitDeletedContents } from './deleted-records.ts';
 import { findScope } from './find-scope.ts';
 import { narrowHistory } from './narrow-history.ts';
 import { narrowLogs } from './narrow-logs.ts';
-import { omitPrivateSettings } from './private-settings.ts';
-import { type SandboxSource, selectSandbox } from './select-lists.ts';
+import { type SandboxSource, selectSandbox } from './select-sandbox.ts';
 
 /** A captured source, and what the user selected from it. */
 interface SelectedContents
@@ -17,7 +17,7 @@ interface SelectedContents
     Pick<ScannedLogs, 'scanLog'> {
   readonly selected: ResolvedSelection;
   readonly redact: boolean;
-  /** Absent if the source cannot have an experiment or lists. */
+  /** Without it, the file has no steps, patterns or lists. */
   readonly sandbox?: SandboxSource | undefined;
 }
 
@@ -31,15 +31,19 @@ export async function writeSelection(
   const logs = { partitions: contents.snapshot.partitions, scanLog };
   const scope = (await findScope(selected, { logs, history: contents.history }, task)) ?? undefined;
   let { snapshot, history } = contents;
-  history &&= omitPrivateSettings(history, selected);
+  const { experiment, lists, keepsRecords, counts } =
+    (sandbox && (await selectSandbox(sandbox, selected, history, scope))) ?? {};
+  history &&= selectHistorySettings(history, keepsRecords);
   history &&= await omitDeletedContents(history, choice, new Redactor(codecs, random), task);
   if (history && scope) history = await narrowHistory(history, scope, task);
   // A source that was itself filtered already has this check.
   const checks = contents.checks.filter(({ check }) => !scope || check !== 'internalTopicsRewritten');
-  const { unsentCount: count = 0, ...experiment } =
-    (sandbox && (await selectSandbox(sandbox, selected, contents.history, scope))) ?? {};
-  if (count > 0 && !selected.unsentRecords && !redact)
-    checks.push({ check: 'unsentRecordsOmitted', outcome: 'note', params: { count } });
+  for (const [check, count] of [
+    ['unsentRecordsOmitted', counts?.unsentRecordCount],
+    ['unsentPatternsOmitted', counts?.unsentPatternCount],
+  ] as const)
+    if (count && !selected.unsentRecords && !redact)
+      checks.push({ check, outcome: 'note', params: { count } });
   const directory = target.createTempDirectory();
   try {
     if (hasPart(selection, 'logs')) {
@@ -52,7 +56,8 @@ export async function writeSelection(
       selection,
       scope,
       history,
-      ...experiment,
+      experiment,
+      lists,
       snapshot,
       checks: [...selected.checks, ...checks],
     });

@@ -39,7 +39,9 @@ export const snapshotsEn = {
   'snapshots.check.selectedByName':
     'The creation time of {count, plural, one {# topic} other {# topics}} is unknown, so transactional IDs and groups are selected by topic name. They can include those of an earlier topic with the same name.',
   'snapshots.check.unsentRecordsOmitted':
-    '{count, plural, one {# record that was never sent is} other {# records that were never sent are}} omitted from the lists.',
+    '{count, plural, one {# record is} other {# records are}} omitted from the lists, because no exported step sends {count, plural, one {it} other {them}}.',
+  'snapshots.check.unsentPatternsOmitted':
+    '{count, plural, one {# pattern is} other {# patterns are}} omitted, because no exported step sends {count, plural, one {it} other {them}}.',
   'snapshots.check.deletedTopicsOmitted':
     '{count, plural, one {# deleted topic is} other {# deleted topics are}} omitted.',
   'snapshots.check.deletedRecordsOmitted':
@@ -187,7 +189,11 @@ export const snapshotsEn = {
   'export.summary':
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}{omitted, plural, =0 {} one { (1 note left out)} other { (# notes left out)}}{hasDescription, select, true {, a description} other {}}',
   'export.unsentRecords':
-    'Include the {count, plural, one {# record} other {# records}} of your lists that {count, plural, one {was} other {were}} never sent, as for an exercise',
+    'Include unsent records, as for an exercise: {records, plural, =0 {} one {# record of your lists} other {# records of your lists}}{records, plural, =0 {} other {{patterns, plural, =0 {} other { and }}}}{patterns, plural, =0 {} one {# pattern} other {# patterns}} that no step in this file sends',
+  'export.unsentRecords.shown': 'Include the unsent records that this file shows',
+  'export.unsentRecords.needed':
+    'This changed run sends records that the original run never sent. To export it, include the unsent records or turn on redaction.',
+  'export.sentRecords': 'The steps contain {count, plural, one {# record} other {# records}} of your lists.',
   'export.experiment':
     '{state, select, whole {This file can be run again, because it includes your sandbox steps.} partial {This file can be run again, without the steps that involve data it leaves out.} redacted {A redacted file cannot be run again.} unexported {This file cannot be run again, because its steps need data that it leaves out.} older {This file cannot be run again, because the original has no sandbox steps.} tooLarge {This file cannot be run again, because the experiment is too large.} other {This file cannot be run again, because a step or a list is not valid.}}',
   'export.questions':

@@ -38,7 +38,10 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '모든 토픽을 선택하면 Kafka 내부 토픽을 그대로 복사합니다. 그래서 삭제된 토픽의 이름과 그 토픽을 사용한 트랜잭션 ID, 컨슈머 그룹이 파일에 남을 수 있습니다.',
   'snapshots.check.selectedByName':
     '토픽 {count}개의 생성 시각을 알 수 없어 트랜잭션 ID와 컨슈머 그룹을 토픽 이름으로 고릅니다. 이름이 같은 예전 토픽의 ID와 그룹도 들어갈 수 있습니다.',
-  'snapshots.check.unsentRecordsOmitted': '목록에서 보낸 적 없는 레코드 {count, number}개는 제외됩니다.',
+  'snapshots.check.unsentRecordsOmitted':
+    '내보내는 단계에서 보내지 않은 목록 레코드 {count, number}개는 제외됩니다.',
+  'snapshots.check.unsentPatternsOmitted':
+    '내보내는 단계에서 보내지 않은 패턴 {count, number}개는 제외됩니다.',
   'snapshots.check.deletedTopicsOmitted': '삭제된 토픽 {count}개는 제외됩니다.',
   'snapshots.check.deletedRecordsOmitted':
     '파티션 {count}개의 삭제된 레코드는 제외됩니다. 남은 레코드가 함께 들어 있는 세그먼트는 삭제된 레코드 없이 다시 씁니다.',
@@ -179,7 +182,12 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.noLog': '로그 없음, 파일에는 레코드가 남을 수 있음',
   'export.summary':
     '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}{omitted, plural, =0 {} other { (메모 #개 제외)}}{hasDescription, select, true {, 설명 포함} other {}}',
-  'export.unsentRecords': '목록에서 보낸 적 없는 레코드 {count, number}개도 담기(실습 과제용)',
+  'export.unsentRecords':
+    '보내지 않은 레코드도 담기(실습 과제용): 이 파일의 단계에서 보내지 않은 {records, plural, =0 {} other {목록 레코드 #개{patterns, plural, =0 {} other {와 }}}}{patterns, plural, =0 {} other {패턴 #개}}',
+  'export.unsentRecords.shown': '보내지 않은 레코드 중 이 파일에 표시되는 것도 담기',
+  'export.unsentRecords.needed':
+    '변경한 이 실행은 원래 실행에서 보낸 적 없는 레코드를 보냅니다. 내보내려면 보내지 않은 레코드도 담거나 마스킹을 켜세요.',
+  'export.sentRecords': '이 단계들에는 목록의 레코드 {count, number}개가 들어 있습니다.',
   'export.experiment':
     '{state, select, whole {샌드박스에서 한 조작이 담기므로 이 파일은 다시 실행할 수 있습니다.} partial {이 파일은 다시 실행할 수 있지만, 담기지 않는 데이터와 관련된 단계는 빠집니다.} redacted {마스킹한 파일은 다시 실행할 수 없습니다.} unexported {필요한 데이터가 담기지 않아 이 파일은 다시 실행할 수 없습니다.} older {원본에 샌드박스 조작 기록이 없어 이 파일은 다시 실행할 수 없습니다.} tooLarge {실험이 너무 커서 이 파일은 다시 실행할 수 없습니다.} other {올바르지 않은 단계나 목록이 있어 이 파일은 다시 실행할 수 없습니다.}}',
   'export.questions':

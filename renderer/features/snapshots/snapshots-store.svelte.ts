@@ -65,7 +65,7 @@ export class SnapshotsStore {
   isSelectionShown = $state(false);
   format: 'fence' | 'html' = $state('fence');
   isRedacted = $state(false);
-  /** Whether the file has the producers' whole lists. Each export and each format begins without them. */
+  /** Whether the file has the producers' unsent records and patterns. Each export and each format begins without them. */
   hasUnsentRecords = $state(false);
   /** The run and the result of the recipe whose button opened the dialog. */
   recipe: { readonly run: RecordedRun; readonly result: string } | undefined = $state.raw();
@@ -359,7 +359,11 @@ export class SnapshotsStore {
     if (path === undefined || this.saving.isRunning) return null;
     this.savingName = name;
     return this.#write(this.saving, (control) =>
-      this.#session.call('snapshots.save', { ...this.#source.ref, ...part, path }, control),
+      this.#session.call(
+        'snapshots.save',
+        { ...this.#source.ref, ...part, ...this.#unsentOption, path },
+        control,
+      ),
     );
   }
 
@@ -410,8 +414,12 @@ export class SnapshotsStore {
           : bounds.fromMs,
       toMs: bounds.toMs,
       parts: this.includedParts,
-      ...(this.hasUnsentRecords && { unsentRecords: 'final' as const }),
+      ...this.#unsentOption,
     };
+  }
+
+  get #unsentOption() {
+    return this.hasUnsentRecords ? ({ unsentRecords: 'final' } as const) : {};
   }
 
   async #readNames(): Promise<ExportedNamesView | null> {

@@ -74,6 +74,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.noRun': '{run}번 실행의 데이터가 더 이상 없습니다.',
   'lab.noScenario': '{id} 시나리오가 없습니다.',
   'lab.noVariant': '{id} 시나리오는 선택한 Kafka 버전을 지원하지 않습니다.',
+  'lab.unsentRecords':
+    '변경한 이 실행은 원래 실행에서 보낸 적 없는 레코드를 보냅니다. 이 레코드까지 내보내려면 내보내기 대화 상자에서 보내지 않은 레코드를 체크하거나 명령에 --include-unsent-records를 추가하세요.',
   'lab.emptySelection': '빈 로그 스냅샷은 내보낼 수 없습니다.',
   'lab.tooManyDownloads': '대기 중인 다운로드가 이미 {count}개 있습니다.',
   'lab.unclosedQuote': '"{word}"의 따옴표가 닫히지 않았습니다. 닫는 따옴표를 추가하세요.',

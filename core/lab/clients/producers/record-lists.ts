@@ -26,6 +26,8 @@ export class RecordLists {
   readonly heldIds = new Set<string>();
   /** How far any producer has got in each list. Each record before that has been sent, from it or from an earlier version, unless it is `skipped`. */
   readonly sentCounts = new Map<string, number>();
+  /** The lowest position from which any producer has sent in each list. */
+  readonly sentStarts = new Map<string, number>();
   /** The last lists that producers were given, newest first. They outlast their producers. */
   recent: readonly RecentList[] = [];
   readonly #platform: Platform;
@@ -41,6 +43,12 @@ export class RecordLists {
   /** Returns a list that has been added or loaded. */
   find(id: string): readonly ListRecord[] | undefined {
     return this.#loaded.get(id);
+  }
+
+  /** Returns the positions between which records of a list have been sent since the lab started. */
+  describeSent(id: string): { readonly sentFrom: number; readonly sentCount: number } {
+    const sentCount = this.sentCounts.get(id) ?? 0;
+    return { sentFrom: this.sentStarts.get(id) ?? sentCount, sentCount };
   }
 
   /** Returns a list, which is read at its first use. @throws {LabError} If its file is missing or damaged. */
@@ -119,6 +127,7 @@ export class RecordLists {
   #remove(id: string): void {
     this.#loaded.delete(id);
     this.sentCounts.delete(id);
+    this.sentStarts.delete(id);
     if (this.directory) ignoreDiskError(() => this.#platform.disk.remove(this.#toPath(id)));
   }
 

@@ -10,7 +10,9 @@ export class RecordTrail {
   readonly #findTopic: FindTopic;
   readonly #lists: RecordLists;
   /** By process ID. A discarded process can still report until it has exited. */
-  readonly #listIds = new Map<string, string | undefined>();
+  readonly #places = new Map<string, { readonly id: string | undefined; position?: number }>();
+  /** The processes that have yet to learn where they continue. */
+  readonly #starting = new Set<string>();
 
   constructor(findTopic: FindTopic, lists: RecordLists) {
     this.#findTopic = findTopic;
@@ -23,12 +25,21 @@ export class RecordTrail {
     return process.workspace === 'sandbox' ? dateSettings(settings, this.#findTopic, true) : settings;
   }
 
-  /** Updates the `sentCounts` of the lists. */
+  /** Updates the `sentCounts` and `sentStarts` of the lists. A launch or an edit also moves a position, but sends nothing. */
   handle({ type, data }: AnyEvent): void {
-    if (type === 'process.configured') this.#listIds.set(data.process, data.list?.id);
+    if (type === 'process.configured' && data.isLaunch) this.#starting.add(data.process);
+    if (type === 'process.stateChanged' && data.state === 'running') this.#starting.delete(data.process);
+    if (type === 'process.configured' && data.list?.id !== this.#places.get(data.process)?.id)
+      this.#places.set(data.process, { id: data.list?.id });
     if (type !== 'process.counted' || !data.listPosition) return;
-    const [id, { sentCounts }] = [this.#listIds.get(data.process), this.#lists];
-    if (id) sentCounts.set(id, Math.max(sentCounts.get(id) ?? 0, data.listPosition.next));
+    const [place, { sentCounts, sentStarts }] = [this.#places.get(data.process), this.#lists];
+    if (!place?.id) return;
+    const { next } = data.listPosition;
+    const { id, position = next } = place;
+    sentCounts.set(id, Math.max(sentCounts.get(id) ?? 0, next));
+    if (next > position && !this.#starting.has(data.process))
+      sentStarts.set(id, Math.min(sentStarts.get(id) ?? position, position));
+    place.position = next;
   }
 
   /** Records that DeleteRecords was applied to a topic, and so possibly to the records of a process's pattern or list. */

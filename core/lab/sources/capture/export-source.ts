@@ -7,7 +7,7 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import type { SnapshotHistory } from '#core/snapshot/archive/write-archive.ts';
 import type { ScannedLogs } from '#core/snapshot/scope/coordinator-records.ts';
-import type { ReadList } from '#core/snapshot/scope/select-lists.ts';
+import type { ReadList } from '#core/snapshot/scope/select-sandbox.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
 import type { LogSource } from '../../cluster/logs/log-source.ts';

@@ -1,3 +1,4 @@
+import { toPublicSettings } from '#core/events/client-fields.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { clipBatch } from '#core/inspect/pages/clip-batch.ts';
@@ -226,7 +227,11 @@ function readEpochs(
     producers:
       state === undefined
         ? []
-        : processes.map((process) => ({ ...toProcessView(process, state), output: [] })),
+        : processes.map((process) => ({
+            ...toProcessView(process, state),
+            settings: toPublicSettings(process.settings),
+            output: [],
+          })),
     transaction: view ? { ...view, epochHistory: view.epochHistory.slice(-EPOCHS_MAX) } : null,
   };
 }

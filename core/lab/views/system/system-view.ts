@@ -1,3 +1,4 @@
+import { toPublicSettings } from '#core/events/client-fields.ts';
 import { listUsedTopics, type Process } from '#core/history/handlers/processes.ts';
 import type { ClientStatus, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
@@ -154,7 +155,7 @@ function toLabClient({
     transactionalId,
     groupId: consumer?.groupId ?? null,
     isolation: consumer?.isolation ?? null,
-    settings,
+    settings: toPublicSettings(settings),
     consumption: consumption
       ? { receivedCount: consumption.receivedCount, records: consumption.records }
       : null,

@@ -71,8 +71,11 @@
         ({ name }) => name.ending !== null || snapshots.selection?.run !== 'demo',
       ),
   );
+  const hasUnsent = $derived(plan ? plan.unsentRecordCount + plan.unsentPatternCount > 0 : false);
+  const lacksUnsent = $derived(!snapshots.hasUnsentRecords && !snapshots.isRedacted);
   const canExport = $derived(
     snapshots.isExportable &&
+      !(plan?.needsUnsentRecords && lacksUnsent) &&
       (snapshots.topics.known === null || snapshots.selection !== null) &&
       snapshots.includedParts.length > 0 &&
       !isTimeRangeInvalid(snapshots),
@@ -157,11 +160,22 @@
         <p class="description"><b>{t('export.description')}:</b> {snapshots.description}</p>
       {/if}
       <TopicList />
-      {#if plan?.unsentRecordCount && (format === 'fence' || plan.questionCount > 0) && !snapshots.isRedacted}
-        <label>
-          <input type="checkbox" bind:checked={snapshots.hasUnsentRecords}>
-          {t('export.unsentRecords', { count: plan.unsentRecordCount })}
-        </label>
+      {#if plan && !snapshots.isRedacted}
+        {const isCounted = $derived(hasUnsent && format === 'fence')}
+        {#if plan.needsUnsentRecords}
+          <b>{t('export.unsentRecords.needed')}</b>
+        {/if}
+        {#if isCounted || plan.needsUnsentRecords || (hasUnsent && plan.questionCount > 0)}
+          <label>
+            <input type="checkbox" bind:checked={snapshots.hasUnsentRecords}>
+            {isCounted
+              ? t('export.unsentRecords', {
+                  records: plan.unsentRecordCount,
+                  patterns: plan.unsentPatternCount,
+                })
+              : t('export.unsentRecords.shown')}
+          </label>
+        {/if}
       {/if}
       {#if plan && format === 'fence' && plan.experiment !== 'empty' && plan.experiment !== 'remote'}
         {const isIncluded = $derived(plan.experiment === 'whole' || plan.experiment === 'partial')}
@@ -169,14 +183,15 @@
           {t('export.experiment', {
             state: isIncluded && snapshots.isRedacted ? 'redacted' : plan.experiment,
           })}
+          {plan.sentRecordCount > 0 && !snapshots.isRedacted
+            ? t('export.sentRecords', { count: plan.sentRecordCount })
+            : ''}
         </p>
       {/if}
       {#if plan?.questionCount && !exportedFile}
         <p class="description">
           {t('export.questions', { count: plan.questionCount, isRedacted: String(snapshots.isRedacted) })}
-          {plan.unsentRecordCount && !snapshots.hasUnsentRecords && !snapshots.isRedacted
-            ? t('export.questions.unsent')
-            : ''}
+          {hasUnsent && lacksUnsent ? t('export.questions.unsent') : ''}
         </p>
       {/if}
       {#if cursor.isPast}

@@ -153,6 +153,29 @@ it('keeps the unsent records of an exercise on request', async () => {
   expect([...(await readEntries(saved)).values()].join()).toContain('ORD-1020');
 });
 
+it.each(['html', 'fence'])(
+  'saves a changed run that sends an unsent record as %s only on request',
+  async (format) => {
+    const lab = await startShop();
+    for (const name of ['send', 'kill', 'restart', 'send', 'commit'] as const) {
+      await lab.press(`producers.${name}`, A);
+      await lab.think(1000);
+    }
+    const driver = new ReplayLab(lab.sim);
+    const saved = join(driver.folder, `changed.${format}`);
+    const file = await driver.export({ unsentRecords: 'all' });
+    const args = ['rerun', file, '--set', 'A:transactional.id=', '--out', saved];
+    const { status, err } = await runCli(...args);
+    expect([status, err, fs.existsSync(saved)]).toEqual([
+      3,
+      expect.stringContaining('--include-unsent-records'),
+      false,
+    ]);
+    expect(await runCli(...args, '--include-unsent-records')).toMatchObject({ status: 1, err: '' });
+    expect(fs.existsSync(saved)).toBe(true);
+  },
+);
+
 it("prints the file's text without escapes, and leaves no files after Ctrl+C", async (context) => {
   requireFeature(context, 'signals');
   const { driver } = await recordRecipe('duplicate');

@@ -173,7 +173,10 @@ test('has the right next order after a second instance, a restart and in another
   await second.call('producers.send', A);
   await second.call('producers.commit', A);
   await second.expectNext('ORD-1005', 'ORD-1005');
-  expect(await second.call('snapshots.plan', EVERYTHING)).toMatchObject({ unsentRecordCount: 16 });
+  expect(await second.call('snapshots.plan', EVERYTHING)).toMatchObject({
+    sentRecordCount: 1,
+    unsentRecordCount: 19,
+  });
   const path = join(folder, 'orders.fence');
   await second.call('snapshots.export', { ...EVERYTHING, unsentRecords: 'final', path });
   const { lastVisit, runs } = await second.call('snapshots.listSavedRuns', null);
@@ -201,7 +204,10 @@ test('continues a snapshot that left out a topic, and refuses a damaged list', a
   await press('producers.setRecords', { ...A, count: 3 });
   for (const name of ['producers.send', 'producers.commit'] as const) await press(name, A);
   const selection = { ...EVERYTHING, topics: ['payments'] };
-  expect(await call('snapshots.plan', selection)).toMatchObject({ unsentRecordCount: 1 });
+  expect(await call('snapshots.plan', selection)).toMatchObject({
+    experiment: 'unexported',
+    unsentRecordCount: 3,
+  });
   const path = await driver.export({ topics: ['payments'], unsentRecords: 'final' });
   expect(await readExportedKeys(path)).toEqual(['ORD-1001', null, 'ORD-1003', null, 'ORD-1005', null]);
   const opened = await driver.open(path);
@@ -209,9 +215,9 @@ test('continues a snapshot that left out a topic, and refuses a damaged list', a
     await readExportedKeys(path),
   );
   const cut = await driver.export(opened);
-  expect((await readExportedKeys(cut)).filter(Boolean)).toEqual(['ORD-1001', 'ORD-1003']);
+  expect(await readExportedKeys(cut)).toEqual([]);
   expect((await call('snapshots.open', { path: cut, upload: null })).checks).toContainEqual(
-    expect.objectContaining({ check: 'unsentRecordsOmitted', params: { count: 1 } }),
+    expect.objectContaining({ check: 'unsentRecordsOmitted', params: { count: 3 } }),
   );
 
   const other = await connect(join(driver.folder, 'theirs'));
@@ -476,7 +482,7 @@ test('exports no records of a topic after DeleteRecords, and none that moved to 
 test('exports a pattern in none of its earlier settings once it has gone to another topic', async () => {
   const { driver, sim, press } = await startWith(ORDERS, DEFAULT_SETTINGS);
   const hasPattern = async (...topics: string[]) => {
-    const entries = await readEntries(await driver.export({ topics }));
+    const entries = await readEntries(await driver.export({ topics, unsentRecords: 'final' }));
     return [...entries.values()].some((bytes) => bytes.includes('4111-1111'));
   };
   const template = { key: null, value: 'card 4111-1111', headers: [] };
@@ -501,11 +507,16 @@ test('exports no pattern or file name that was replaced before anything was sent
   await press('producers.send', A);
   await type('MARK-last');
   const path = await driver.export();
-  expect(await findMarks(path)).toEqual(['MARK-last', 'MARK-sent', 'MARK-used']);
+  const exportExercise = () => driver.export({ unsentRecords: 'final' });
+  expect(await findMarks(path)).toEqual(['MARK-sent', 'MARK-used']);
+  expect((await call('snapshots.open', { path, upload: null })).checks).toContainEqual(
+    expect.objectContaining({ check: 'unsentPatternsOmitted', params: { count: 1 } }),
+  );
+  expect(await findMarks(await exportExercise())).toEqual(['MARK-last', 'MARK-sent', 'MARK-used']);
   expect(String((await readEntries(path)).get('timeline.ndjson'))).toContain('MARK-sent-{n}');
   await press('producers.kill', A);
   await press('producers.dismiss', A);
-  expect(await findMarks(await driver.export())).toEqual(['MARK-sent', 'MARK-used']);
+  expect(await findMarks(await exportExercise())).toEqual(['MARK-sent', 'MARK-used']);
 });
 
 test.each([
@@ -538,7 +549,10 @@ test('exports the longest pattern whole', async () => {
   const text = 'x'.repeat(65_536);
   const template = { key: text, value: text, headers: [{ key: text, value: text }] };
   await press('producers.setRecords', { ...A, records: { template } });
-  const { value } = await call('producers.list', await driver.open(await driver.export()));
+  const { value } = await call(
+    'producers.list',
+    await driver.open(await driver.export({ unsentRecords: 'final' })),
+  );
   expect(value.map(({ settings }) => JSON.stringify(settings.template).length)).toEqual([
     JSON.stringify(template).length,
   ]);

@@ -76,9 +76,11 @@ async function deleteRecordsWhileClosed(driver: ReplayLab): Promise<void> {
   await driver.relaunch();
 }
 
-/** Returns the marks in the timeline of an export. */
+/** Returns the marks in the timeline of an export. It includes unsent records, because a later visit has no step that sends the pattern. */
 async function findMarks(driver: ReplayLab, input: Parameters<ReplayLab['export']>[0] = {}) {
-  const entries = await readEntries(await driver.export({ includesDeleted: false, ...input }));
+  const entries = await readEntries(
+    await driver.export({ includesDeleted: false, unsentRecords: 'final', ...input }),
+  );
   return [...new Set(String(entries.get('timeline.ndjson')).match(/MARK-\w+-(card|value)/g))].sort();
 }
 
@@ -100,7 +102,7 @@ test.each([[[]], [NEW]])('has only the cards of the next topic of a name: %j', a
     expect(await findMarks(driver, source)).toEqual(marks);
     expect(await findMarks(driver, { ...source, includesDeleted: true })).toEqual([...marks, ...OLD]);
   };
-  await expectOnRequest(await driver.open(await driver.export()));
+  await expectOnRequest(await driver.open(await driver.export({ unsentRecords: 'final' })));
   await new StepLab(driver.sim).press('producers.start', { ...DEFAULT_SETTINGS, topic: 'news' });
   await driver.relaunch();
   const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);

@@ -425,6 +425,69 @@ test('gives the exercise of a rehearsal the last list, although nothing was sent
   );
 });
 
+test('has no records of a list that only an earlier visit sent, and counts what it has', async () => {
+  const { driver, lab, add, commit } = await start();
+  const process = await add('orders', { recordsPerTransaction: 2 });
+  await setList(driver.call, process, toOrders('ORD', 9));
+  await commit(process);
+  await lab.press('producers.send', { process });
+  await driver.relaunch();
+  const expectList = async (keys: readonly string[]) => {
+    const path = await driver.export();
+    const lists = [...(await readEntries(path))].filter(([name]) => name.startsWith('records/'));
+    expect([...new Set(lists.join().match(/ORD-\d/g))]).toEqual(keys);
+    expect(await driver.call('snapshots.plan', EVERYTHING)).toMatchObject({
+      sentRecordCount: keys.length,
+      unsentRecordCount: 9 - keys.length,
+    });
+    return path;
+  };
+  await expectList([]);
+  const next = new StepLab(driver.sim);
+  await next.press('producers.restart', { process });
+  await next.think(1000);
+  for (const name of ['producers.send', 'producers.commit'] as const) await next.press(name, { process });
+  await expectToRepeat(driver, await expectList(['ORD-2', 'ORD-3']));
+});
+
+test('has no pattern that was typed while an auto-send was paused', async () => {
+  const { driver, lab, add } = await start();
+  const process = await add('orders', { template: toOrder('ORD-{n}') });
+  await lab.press('producers.send', { process });
+  await lab.press('faults.add', { match: { api: 'EndTxn' }, action: { kind: 'loseRequest' } });
+  await lab.press('producers.startAuto', { process });
+  await lab.think(1500);
+  await lab.press('producers.pause', { process });
+  await lab.press('producers.setRecords', { process, records: { template: toOrder('PRIVATE') } });
+  await lab.press('transactions.skipToTimeout', { transactionalId: 'orders-svc' });
+  await lab.think(1000);
+  expect(await readText(await driver.export())).not.toContain('PRIVATE');
+});
+
+test('exports a question or a changed run that sends an unsent pattern only on request', async () => {
+  const { driver, lab, add, commit } = await start();
+  const process = await add('orders', { template: toOrder('PRIVATE') });
+  await lab.press('producers.setRecords', { process, records: { template: toOrder('ORD-{n}') } });
+  await commit(process);
+  const omitted = { call: 'producers.setRecords', process, ordinal: 0 };
+  const story = {
+    title: '',
+    description: '',
+    notes: [],
+    questions: [{ topic: 'orders', settings: [], omitted }],
+  };
+  const path = await driver.export({ story });
+  expect(await readText(path)).not.toContain('PRIVATE');
+  expect((await driver.calls['snapshots.open']({ path, upload: null })).checks).toContainEqual(
+    expect.objectContaining({ check: 'questionsOmitted', params: { count: 1 } }),
+  );
+  const { sim, play } = await startRerun(driver.sim, { omitted });
+  await play();
+  const changed = new ReplayLab(sim);
+  await expect(changed.export()).rejects.toThrow('--include-unsent-records');
+  expect(await readText(await changed.export({ unsentRecords: 'final' }))).toContain('PRIVATE');
+});
+
 test('lists which saved runs have steps to run again', async () => {
   const { driver, add, commit } = await start();
   await commit(await add('orders'));

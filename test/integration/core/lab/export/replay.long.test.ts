@@ -270,7 +270,9 @@ describe('an export', () => {
       offset: 0,
     }));
     const readText = async (input: Parameters<ReplayLab['export']>[0]) => {
-      const entries = await readEntries(await driver.export({ fromMs, story: { ...TEXT, notes }, ...input }));
+      const entries = await readEntries(
+        await driver.export({ fromMs, story: { ...TEXT, notes }, unsentRecords: 'final', ...input }),
+      );
       return ['story.json', 'baseline.ndjson']
         .map((name) => String(requireNonNull(entries.get(name), name)))
         .join();
