@@ -218,7 +218,10 @@ test('renames a killed run with the keyboard, and offers none of its notes for d
   await lab.launch();
   await ui.open(lab.url);
   await dialog.openSavedRun('Producer A restarted');
-  await dialog.close();
+  // A title that is not saved leaves the run its name.
+  await dialog.root.getByLabel('Title').fill('Never mind');
+  await page.keyboard.press('Escape');
+  await expect(dialog.root).toBeHidden();
 
   await page.keyboard.press('s');
   await page.getByRole('menuitem', { name: /^Run again: Producer A restarted/ }).focus();

@@ -17,7 +17,7 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
-  import { formatSourceName } from '../../sources/source-choices.ts';
+  import { findRunTitle, formatSourceName } from '../../sources/source-choices.ts';
   import CheckList from '../CheckList.svelte';
   import { formatRunName } from '../format-run.ts';
   import NoteList from '../notes/NoteList.svelte';
@@ -81,10 +81,18 @@
       !isTimeRangeInvalid(snapshots),
   );
   let isSaving = false;
+  /** The title of a saved run is also its name, which must not change unless the user saves. */
+  let pendingTitle: string | undefined = $state();
+
+  function setTitle(title: string): void {
+    if (findRunTitle(labWindow, source.view?.filePath, t) === undefined) draft.setText('title', title);
+    else pendingTitle = title;
+  }
 
   async function save(): Promise<void> {
     if (!canExport || isSaving) return;
     isSaving = true;
+    if (pendingTitle !== undefined) draft.setText('title', pendingTitle);
     await labWindow.attempt(async () => {
       // The default title must describe the latest ticks.
       await loadViews(snapshots.plan);
@@ -103,6 +111,7 @@
   }
 
   function close(): void {
+    pendingTitle = undefined;
     draft.finishEditing();
     snapshots.clearNames();
     snapshots.isDialogOpen = false;
@@ -150,10 +159,10 @@
       <KnownContent known={combineKnown(...draft.views)}>
         <TextField
           label={t('export.storyTitle')}
-          value={draft.text.title}
+          value={pendingTitle ?? draft.text.title}
           placeholder={defaultTitle}
           maxLength={STORY_LIMITS.title}
-          onInput={(title) => draft.setText('title', title)}
+          onInput={setTitle}
         />
       </KnownContent>
       {#if !snapshots.isSelectionShown && snapshots.description.trim() !== ''}
