@@ -42,8 +42,9 @@ export function toOwnFields({ line, content }: SourceItem<Fields>, isConsole: bo
         };
     const cause = findChange(part);
     if (cause === undefined) return isWrapped ? JSON.stringify(part.data) : json;
-    const offset = readField(content, 'offset');
-    const place = offset === null ? '' : recordMessage('records.dump.offset', { offset });
+    // AKHQ writes all records on one line.
+    const [offset, partition] = [readField(content, 'offset'), readField(content, 'partition')];
+    const place = offset && partition ? recordMessage('records.dump.place', { offset, partition }) : '';
     const what = recordMessage(`records.dump.${kind}`, { name });
     throw createLineError(line, recordMessage('records.dump.changed', { what, place, cause }));
   };

@@ -119,7 +119,7 @@ describe('the bytes of a dump', () => {
   const raw = (record: Partial<StoredRecord>) => dumpConsole(store(record), { hasRawData: true });
 
   test.each<[string, string, string, ReadOptions?]>([
-    ['Avro from AKHQ', dumpAkhq(store({ value: AVRO })), 'value at offset 8.*schema ID 7'],
+    ['Avro from AKHQ', dumpAkhq(store({ value: AVRO })), 'value at offset 8 of partition 0.*schema ID 7'],
     ['an Avro key from AKHQ', dumpAkhq(store({ key: AVRO })), 'key at offset 8.*schema ID 7'],
     ['Avro from kcat', dumpKcat(store({ value: AVRO })), 'schema ID 7'],
     ['binary from AKHQ', dumpAkhq(store({ value: BINARY })), 'U\\+FFFD'],
