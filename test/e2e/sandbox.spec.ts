@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { CHALLENGES } from '#core/challenge/catalogue.ts';
 import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
@@ -121,6 +122,15 @@ test.describe('the sandbox', () => {
     await expect(query).toBeHidden();
     await page.keyboard.press('ControlOrMeta+k');
     await expect(query).toHaveValue('');
+  });
+
+  test('selects a challenge in the palette by its exact title', async ({ page, lab }) => {
+    await new LabPage(page).open(lab.url);
+    await page.keyboard.press('ControlOrMeta+k');
+    for (const { text } of CHALLENGES) {
+      await page.getByRole('combobox').fill(text.en.title);
+      await expect(page.getByRole('option', { selected: true })).toContainText(`Challenge: ${text.en.title}`);
+    }
   });
 
   test('kills an auto-mode producer in a transaction, and stops all auto modes', async ({ page, lab }) => {

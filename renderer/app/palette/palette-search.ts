@@ -5,6 +5,8 @@ export interface PaletteEntry {
   /** Unique within the group. Defaults to the title. */
   readonly id?: string;
   readonly title: string;
+  /** The title without a label before it, such as “Challenge:”. */
+  readonly name?: string;
   readonly hint?: string;
   /** Other words for it, in both languages and in lower case. They are not displayed. */
   readonly keywords?: string;
@@ -27,10 +29,14 @@ export interface PaletteGroup {
 
 const ENTRIES_MAX = 8;
 
+function hasName({ title, name }: PaletteEntry, query: string): boolean {
+  return [title, name].some((each) => each?.toLowerCase() === query.toLowerCase());
+}
+
 function rank(entry: PaletteEntry, query: string): number {
   const title = entry.title.toLowerCase();
   const hint = entry.hint?.toLowerCase();
-  if (title === query || hint === query) return 3;
+  if (hasName(entry, query) || hint === query) return 3;
   if (title.startsWith(query)) return 2;
   return title.includes(query) || hint?.includes(query) || ` ${entry.keywords ?? ''}`.includes(` ${query}`)
     ? 1
@@ -43,7 +49,7 @@ export function findMatches(query: string, entries: readonly PaletteEntry[]): re
   return entries.filter((entry) => rank(entry, term) > 0).sort((a, b) => rank(b, term) - rank(a, term));
 }
 
-/** Returns the best results of each group that has any for the user's input. */
+/** Returns the best results of each group that has any for the user's input. A group whose best has the exact title comes first. */
 export function searchPalette(
   groups: readonly PaletteGroup[],
   input: string,
@@ -54,16 +60,19 @@ export function searchPalette(
 }[] {
   const trimmed = input.trim();
   const prefix = groups.find((group) => group.prefix && trimmed.startsWith(group.prefix))?.prefix;
-  const searchGroups = (wanted: string | undefined) =>
-    groups
+  const searchGroups = (wanted: string | undefined) => {
+    const query = trimmed.slice(wanted?.length).trim();
+    return groups
       .filter((group) => group.prefix === wanted)
-      .sort((a, b) => Number(a.isFallback ?? false) - Number(b.isFallback ?? false))
-      .map(({ title, search }) => {
-        const all = search(trimmed.slice(wanted?.length).trim());
+      .map(({ title, search, isFallback }) => {
+        const all = search(query);
         const entries = all.slice(0, ENTRIES_MAX);
-        return { title, entries, omittedCount: all.length - entries.length };
+        const order = isFallback ? 2 : all[0] && hasName(all[0], query) ? 0 : 1;
+        return { title, entries, omittedCount: all.length - entries.length, order };
       })
-      .filter(({ entries }) => entries.length > 0);
+      .filter(({ entries }) => entries.length > 0)
+      .sort((a, b) => a.order - b.order);
+  };
   const found = searchGroups(prefix);
   // The prefix can be part of a name, as in `@Transactional`.
   return found.length === 0 && prefix !== undefined ? searchGroups(undefined) : found;

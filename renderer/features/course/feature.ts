@@ -59,6 +59,7 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
 function searchChallenges(labWindow: LabWindow, text: Translator, query: string) {
   const entries = labWindow.course.challenges.value.map((challenge) => ({
     title: `${text.t('challenge.name')}: ${challenge.text[text.language].title}`,
+    name: challenge.text[text.language].title,
     hint: text.t(`chapter.${challenge.chapter}`),
     icon: Flag,
     run: () => labWindow.openChallenge(challenge.id),

@@ -23,6 +23,15 @@ describe('searchPalette', () => {
     ]);
   });
 
+  it('lists the group with the exact title first', () => {
+    const groups = [createGroup('Lessons', ['Is a log a queue?']), ...GROUPS];
+    const search = (query: string) => searchPalette(groups, query).map(({ title }) => title);
+    expect([search('Log'), search('lo')]).toEqual([
+      ['Areas', 'Lessons'],
+      ['Lessons', 'Areas'],
+    ]);
+  });
+
   it.each([
     ['keeps the registered order for an empty query', '', [['Open logs', 'Logs', 'Log', 'Doctor']]],
     ['ranks exact matches, then prefixes, then substrings', ' LOG ', [['Log', 'Logs', 'Open logs']]],
