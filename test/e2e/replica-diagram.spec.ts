@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { CallGate } from './call-gate.ts';
@@ -50,6 +51,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
   await ui.openSandbox();
   await expect(replicasTab).toBeHidden();
   await ui.button('1 broker').click();
+  await expect(dialog).toContainText(`${path.basename(lab.dataDirectory)}-3-brokers`);
   await Promise.all([page.waitForEvent('load'), dialog.getByRole('button', { name: 'Restart' }).click()]);
   await ui.openSandbox();
 

@@ -97,6 +97,8 @@ export type LabView = {
   readonly dataDirectory: string;
   /** The directory of the built-in brokers' logs. Null if that is `dataDirectory`, and for a remote cluster. */
   readonly logDirectory: string | null;
+  /** The directory of the logs after a switch to the other number of brokers. It need not exist. */
+  readonly siblingDirectory: string;
   /** Set if the lab is temporary because the user's data `directory` could not be opened. `detail` is the error message. */
   readonly dataFallback: {
     readonly directory: string;

@@ -113,6 +113,7 @@ function toLabView(lab: Lab): LabView {
     clusterId: metadata.clusterId(),
     dataDirectory: lab.directory,
     logDirectory: files === undefined || logs.path === lab.directory ? null : logs.path,
+    siblingDirectory: lab.siblingDirectory,
     dataFallback: lab.dataFallback,
     brokerFallback: lab.brokerFallback,
     portFallback: lab.portFallback,

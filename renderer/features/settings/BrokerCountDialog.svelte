@@ -38,6 +38,9 @@
 >
   <p>{t('brokerCount.warning')}</p>
   <p>{t('brokerCount.kept', { count: session.brokerCount })}</p>
+  <p style:overflow-wrap="anywhere">
+    {t('brokerCount.folder', { count: brokerCount, directory: session.lab?.siblingDirectory ?? '' })}
+  </p>
   {#snippet actions()}
     <Button disabled={isSwitching} onclick={onClose}>{t('action.cancel')}</Button>
     <Button kind="primary" isBusy={isSwitching} disabled={cursor.isPast} onclick={() => void restart()}

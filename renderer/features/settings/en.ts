@@ -46,6 +46,7 @@ export const settingsEn = {
     'Restarting the lab stops its producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline. The sandbox’s run and the demo are saved first.',
   'brokerCount.kept':
     'Your topics, offsets and client settings stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
+  'brokerCount.folder': 'Data folder for {count, plural, one {# broker} other {# brokers}}: {directory}',
   'brokerCount.confirm': 'Restart',
   'brokerCount.failed': 'The lab could not start with {count, plural, one {# broker} other {# brokers}}.',
 

@@ -48,6 +48,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
     '실습의 프로듀서와 컨슈머가 종료되고 외부 클라이언트의 연결이 끊어집니다. 열어 둔 로그와 원격 클러스터는 닫히고, 타임라인은 지워집니다. 샌드박스 실행과 데모는 먼저 저장됩니다.',
   'brokerCount.kept':
     '토픽, 오프셋, 클라이언트 설정은 디스크에 남아 있으며 브로커 {count}대로 되돌리면 다시 나타납니다.',
+  'brokerCount.folder': '브로커 {count}대 환경의 데이터 폴더: {directory}',
   'brokerCount.confirm': '다시 시작',
   'brokerCount.failed': '브로커 {count}대로 실습을 시작하지 못했습니다.',
 
