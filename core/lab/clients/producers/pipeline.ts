@@ -2,6 +2,7 @@ import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { ProducerRecord } from '#core/client/producer/producer.ts';
+import { isJson } from '#core/lab-api/records/split-json.ts';
 import type { RecordOrigin } from './record-reporter.ts';
 
 const POLL_MS = 5_000;
@@ -125,8 +126,11 @@ export class Pipeline {
   }
 }
 
-function transformValue(value: Buffer | null): string {
-  return `done ${value?.toString('utf8') ?? ''}`;
+/** Marks a value as processed. JSON stays valid, so that the user's own consumer can parse the output. */
+function transformValue(value: Buffer | null): Buffer {
+  const bytes = value ?? Buffer.of();
+  const [before, after] = isJson(bytes.toString('utf8')) ? ['{"done":', '}'] : ['done ', ''];
+  return Buffer.concat([Buffer.from(before), bytes, Buffer.from(after)]);
 }
 
 function decodeKey({ key }: ConsumerRecord): string {

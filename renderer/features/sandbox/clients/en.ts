@@ -5,7 +5,7 @@ export const clientsEn = {
   'member.about.consumer':
     'Consumers with the same group.id share the partitions. A new group starts at the earliest offset.',
   'member.about.processor':
-    'A processor is a client that reads from one topic and writes to another (consume-transform-produce). It copies each input record to the output topic and adds the prefix “done” to the value.',
+    'A processor is a client that reads from one topic and writes to another (consume-transform-produce). It copies each input record to the output topic and adds the prefix “done” to the value. A JSON value is put in a field named “done”, so that it stays valid JSON.',
   'member.start': 'Start',
   'member.input': 'Input topic',
   'member.output': 'Output topic',

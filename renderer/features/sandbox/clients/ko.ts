@@ -7,7 +7,7 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'member.about.consumer':
     'group.id가 같은 컨슈머는 파티션을 나누어 읽습니다. 새 그룹은 가장 오래된 오프셋부터 읽습니다.',
   'member.about.processor':
-    '프로세서는 입력 토픽의 레코드를 읽어 값에 “done” 접두사를 붙인 뒤 출력 토픽에 쓰는 클라이언트입니다.',
+    '프로세서는 입력 토픽의 레코드를 읽어 값에 “done” 접두사를 붙인 뒤 출력 토픽에 쓰는 클라이언트입니다. JSON 값은 JSON 형식을 유지하도록 “done” 필드 안에 넣습니다.',
   'member.start': '시작',
   'member.input': '입력 토픽',
   'member.output': '출력 토픽',
