@@ -39,6 +39,7 @@ function fillLanguage() {
       return groups;
     },
   });
+  fill(Object, { groupBy: (items, getKey) => Object.fromEntries(Map.groupBy(items, getKey)) });
   for (const { prototype } of [Map, WeakMap])
     fill(prototype, {
       getOrInsert(key, value) {

@@ -4,18 +4,14 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { STORY_LIMITS } from '#core/lab-api/views/story-limits.ts';
 import { growTopic } from '../clients/lab-clients.ts';
+import { deleteSandboxTopic } from '../commands/delete-topic.ts';
 import {
   cleanSandboxLog,
   configureSandboxTopic,
   readLogConfigs,
   rollSandboxSegment,
 } from '../commands/log-cleanup.ts';
-import {
-  checkSandboxTopic,
-  createSandboxTopic,
-  deleteSandboxTopic,
-  listSandboxTopics,
-} from '../commands/sandbox-topics.ts';
+import { checkSandboxTopic, createSandboxTopic, listSandboxTopics } from '../commands/sandbox-topics.ts';
 import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';

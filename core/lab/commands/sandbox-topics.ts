@@ -1,16 +1,10 @@
-import { isExternalProcess } from '#core/base/external-process.ts';
-import { isStepped } from '#core/history/stepping.ts';
-import { PRESENT } from '#core/history/timeline.ts';
 import { DEFAULT_PARTITIONS } from '#core/lab-api/client-schemas.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { listNamedTopics } from '#core/lab-api/record-template.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
 import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { createTopic } from '../clients/lab-clients.ts';
-import type { LabProcess } from '../clients/producers/lab-process.ts';
-import { requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import type { LabState } from '../recording/lab-state.ts';
 import { rememberCreatedTopic } from '../sandbox/created-topics.ts';
@@ -76,53 +70,6 @@ export async function createSandboxTopic(
 export async function ensureTopic(lab: Lab, topic: string): Promise<void> {
   if (lab.cluster.metadata.topic(topic) === undefined)
     await createSandboxTopic(lab, topic, lab.placements.get(topic)?.length ?? DEFAULT_PARTITIONS);
-}
-
-/**
- * Deletes a topic after removing the lab processes that write to it, whose next Metadata request would create it again. One with
- * another topic of its own is only killed, so that it keeps its records.
- */
-export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void> {
-  await checkSandboxTopic(lab, topic);
-  requireRunningBroker(lab.cluster);
-  const writers = lab.processes
-    .all()
-    .filter(
-      ({ workspace, settings }) =>
-        workspace === 'sandbox' && settings.topic === topic && settings.consumer?.role !== 'consumer',
-    );
-  const guests = lab.processes.all().filter(({ id, settings }) => {
-    const { writtenTopics = [] } = lab.history.processes.find(id) ?? {};
-    return settings.topic !== topic && [...listNamedTopics(settings), ...writtenTopics].includes(topic);
-  });
-  const isStepping = [...writers, ...guests].some(({ id }) => isStepped(lab.history, id, PRESENT));
-  await Promise.all(writers.map((process) => lab.processes.discard(process)));
-  await Promise.all(guests.map((process) => process.kill()));
-  if (isStepping) lab.stepper.stop('dropped');
-  await abortTransactions(lab, topic, writers);
-  if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);
-}
-
-/**
- * Aborts the lab's open transactions that include a topic or belong to its removed writers. Otherwise their markers could
- * arrive in a new topic of the same name.
- */
-async function abortTransactions(
-  { cluster, removals, workspaces }: Lab,
-  topic: string,
-  writers: readonly LabProcess[],
-): Promise<void> {
-  await cluster.refresh?.();
-  for (const { transactionalId, state, partitions } of cluster.metadata.transactions()) {
-    if (state !== 'Ongoing') continue;
-    const holder = workspaces.findEpochHolder(transactionalId);
-    if (holder === null ? !workspaces.isHeldBySandbox(transactionalId) : isExternalProcess(holder)) continue;
-    if (partitions.some((partition) => partition.topic === topic) || writers.some(({ id }) => id === holder))
-      await removals.ignoreDuring(
-        () => cluster.admin.releaseTransactionalId(transactionalId),
-        transactionalId,
-      );
-  }
 }
 
 /** Returns the sandbox's topics, sorted by name. */

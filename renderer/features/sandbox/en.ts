@@ -158,7 +158,7 @@ export const sandboxEn = {
   'topic.delete.clients':
     'The lab clients that write to this topic are also removed: {clients}. Their open transactions are aborted.',
   'topic.delete.guests':
-    'The producers whose records name this topic are killed, because they would create it again: {clients}. You can restart them.',
+    'The producers that also use another topic are only killed, so that they do not create this one again: {clients}. They keep their patterns and lists, and you can restart them.',
   'topic.problem.partitions': 'Enter a partition count from {min} to {max}.',
 
   'cleanup.controls': 'Segments of {name}',

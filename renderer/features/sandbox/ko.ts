@@ -158,7 +158,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'topic.delete.clients':
     '이 토픽에 쓰는 실습 클라이언트({clients})도 제거되며, 열려 있는 트랜잭션은 중단됩니다.',
   'topic.delete.guests':
-    '레코드에 이 토픽을 지정한 프로듀서({clients})는 토픽을 다시 만들지 않도록 강제 종료됩니다. 나중에 재시작할 수 있습니다.',
+    '다른 토픽도 사용하는 프로듀서({clients})는 이 토픽을 다시 만들지 않도록 강제 종료만 됩니다. 보낼 레코드는 그대로 남고, 나중에 재시작할 수 있습니다.',
   'topic.problem.partitions': '파티션을 {min}개 이상 입력하세요. 샌드박스에서는 {max}개까지 가능합니다.',
 
   'cleanup.controls': '{name}의 세그먼트',

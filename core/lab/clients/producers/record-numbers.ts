@@ -85,6 +85,14 @@ export class RecordNumbers {
       if (progress.series?.topic === topic) progress.series = undefined;
   }
 
+  /** Makes a process without a transactional ID keep its letter and its numbers in a topic that already has its records. */
+  moveSeries(process: LabProcess, topic: string): void {
+    const { letter } = this.#byProcess.get(process) ?? {};
+    if (letter === undefined) return;
+    this.#byProcess.set(process, { topic, letter });
+    this.reserveLetters(topic, LETTERS.indexOf(letter) + 1);
+  }
+
   /** Returns the record after which an initialised process continues. Without a transactional ID, that is its own last record. */
   takeOver(holder: LabProcess): RecordName {
     const { transactionalId: id, topic, consumer } = holder.settings;

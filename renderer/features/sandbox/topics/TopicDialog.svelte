@@ -4,7 +4,7 @@
   import { untrack } from 'svelte';
   import { TOPIC_NAME } from '#core/base/topic-partition.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
-  import { listNamedTopics } from '#core/lab-api/record-template.ts';
+  import { findDeletionEffect } from '#core/lab-api/topic-deletion.ts';
   import type { ForeignRecords, LogConfigs } from '#core/lab-api/views/cleanup-views.ts';
   import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
   import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
@@ -60,18 +60,14 @@
       : undefined,
   );
   const isNameValid = $derived(TOPIC_NAME.test(name));
-  const clientIds = $derived(
-    labStore.sandboxProcesses
-      .filter(({ role, settings }) => role !== 'consumer' && settings.topic === name)
-      .map(({ id }) => id),
+  const { removed = [], killed = [] } = $derived(
+    Object.groupBy(labStore.sandboxProcesses, ({ settings, outputTopics }) =>
+      findDeletionEffect(name, settings, outputTopics),
+    ),
   );
+  const clientIds = $derived(removed.map(({ id }) => id));
   const clients = $derived(clientIds.map((id) => toProcessLabel(id)));
-  const guests = $derived(
-    labStore.sandboxProcesses
-      .filter(({ state, settings }) => state !== 'dead' && settings.topic !== name)
-      .filter(({ settings, outputTopics }) => [...listNamedTopics(settings), ...outputTopics].includes(name))
-      .map(({ id }) => toProcessLabel(id)),
-  );
+  const guests = $derived(killed.flatMap(({ id, state }) => (state === 'dead' ? [] : toProcessLabel(id))));
 
   if (!session.lacks('control'))
     session.call('topics.configs', { topic: existing?.name ?? null }).then(
