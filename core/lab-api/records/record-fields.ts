@@ -6,7 +6,7 @@ import { toOwnFields } from './dump-bytes.ts';
 import { sortDump } from './dump-order.ts';
 import { type ListRecord, listRecord, type RecordData } from './record-list.ts';
 import { createLineError, type SourceItem } from './source-item.ts';
-import { type Fields, isJson, listElements, listFields, toText } from './split-json.ts';
+import { type Fields, isJson, listElements, listFields, readField, toText } from './split-json.ts';
 
 const FIELD_NAMES = ['key', 'value', 'headers', 'topic', 'partition'] as const;
 const RECORD_EXAMPLE = '{"key":"k-1","value":"text"}';
@@ -100,6 +100,8 @@ function toRecord({ line, content }: SourceItem<Fields>, dumped: Fields | undefi
   const names = [...content.keys()];
   const misfit = findMisfit(names);
   if (misfit) throw createLineError(line, misfit);
+  if (dumped?.has('offset') && !Number.isInteger(Number(readField(dumped, 'offset') ?? undefined)))
+    throw createLineError(line, recordMessage('records.invalid.offset'));
   const fields = dumped
     ? toOwnFields(
         { line, content: dumped },

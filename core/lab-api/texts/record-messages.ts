@@ -42,6 +42,7 @@ export const recordMessage = defineMessages({
   'records.invalid.headers': 'Expected headers such as {example}.',
   'records.invalid.topic': 'The topic is not a legal topic name.',
   'records.invalid.partition': 'The partition is not a whole number of 0 or more.',
+  'records.invalid.offset': 'The offset is not a whole number, so the order of the records is unknown.',
   'records.noKeyField': 'There is no field "{name}" for the key.',
   'records.ambiguousKeyField':
     'The name of the key field matches both "{first}" and "{second}". Give its exact name.',
@@ -100,6 +101,7 @@ export const recordMessagesKo: Translation<typeof recordMessage> = {
   'records.invalid.headers': '헤더의 형식이 올바르지 않습니다. 예: {example}',
   'records.invalid.topic': '토픽 이름으로 쓸 수 없는 값입니다.',
   'records.invalid.partition': '파티션은 0 이상의 정수여야 합니다.',
+  'records.invalid.offset': '오프셋이 정수가 아니어서 레코드의 순서를 알 수 없습니다.',
   'records.noKeyField': '키로 쓸 "{name}" 필드가 없습니다.',
   'records.ambiguousKeyField':
     '키 필드의 이름이 "{first}", "{second}" 둘 다와 일치합니다. 정확한 이름을 지정하세요.',

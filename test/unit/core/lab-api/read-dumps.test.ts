@@ -159,6 +159,11 @@ describe('the order of a dump', () => {
     );
   });
 
+  test.each(['', 'n/a'])('rejects the offset %j, which leaves the order unknown', (offset) => {
+    const text = dumpKafkaUi(store({}, {}), 'csv').replace('"9"', `"${offset}"`);
+    expect(() => readRecords(text, CSV)).toThrow('Line 2: The offset is not a whole number');
+  });
+
   test('leaves a record without an offset in its place', () => {
     const text = `{"key":"k","value":"b","offset":10}\n{"key":"k","value":"a","offset":9}
       {"key":"k","value":"c","timestamp":2}\n{"key":"k","value":"d","timestamp":1}`;
