@@ -222,6 +222,7 @@ test('renames a killed run with the keyboard, and offers none of its notes for d
   await dialog.root.getByLabel('Title').fill('Never mind');
   await page.keyboard.press('Escape');
   await expect(dialog.root).toBeHidden();
+  expect((await lab.call('snapshots.listSavedRuns', null)).runs).toMatchObject([{ name: { title: '' } }]);
 
   await page.keyboard.press('s');
   await page.getByRole('menuitem', { name: /^Run again: Producer A restarted/ }).focus();

@@ -188,7 +188,7 @@
       {/if}
       {#if plan && format === 'fence' && plan.experiment !== 'empty' && plan.experiment !== 'remote'}
         {const isIncluded = $derived(plan.experiment === 'whole' || plan.experiment === 'partial')}
-        <p class="description">
+        <p class="contents">
           {t('export.experiment', {
             state: isIncluded && snapshots.isRedacted ? 'redacted' : plan.experiment,
           })}
@@ -198,7 +198,7 @@
         </p>
       {/if}
       {#if plan?.questionCount && !exportedFile}
-        <p class="description">
+        <p class="contents">
           {t('export.questions', { count: plan.questionCount, isRedacted: String(snapshots.isRedacted) })}
           {hasUnsent && lacksUnsent ? t('export.questions.unsent') : ''}
         </p>
@@ -338,8 +338,11 @@
     color: var(--text-2);
     font-size: var(--fs-dense);
   }
+  .contents,
   .description {
     margin: 0;
+  }
+  .description {
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
