@@ -115,7 +115,7 @@ export async function runExport(args: ExportArguments): Promise<number> {
       if (data === undefined)
         return run(await openClusterInput(platform, await loadClusterSettings(disk, args), task));
       return withLogDirectory(disk, resolvePath(data), task, async (directory, root) => {
-        if (root !== undefined && isFromSnapshot(args)) await checkSnapshotPartition(root, args);
+        if (root !== undefined && isFromSnapshot(args)) await checkSnapshotPartition(root, args, task);
         return run(await openDirectoryInput(platform, directory, data, task));
       });
     });
@@ -138,12 +138,12 @@ function isFromSnapshot({ data }: ExportArguments): boolean {
 }
 
 /** Rejects a partition of the log snapshot extracted to `folder`, if it can have records that the user never sent. */
-async function checkSnapshotPartition(folder: string, args: ExportArguments): Promise<void> {
+async function checkSnapshotPartition(folder: string, args: ExportArguments, task: Task): Promise<void> {
   if (args.includeUnsentRecords) return;
   const { readExperimentFile } = await import('#core/snapshot/archive/stored-experiment.ts');
   const { rejectUnsentRecords } = await import('#core/lab/export/unsent-records.ts');
   const { topic } = parsePartitionName(args.partition ?? '') as TopicPartition;
-  rejectUnsentRecords(readExperimentFile(disk, folder), [topic]);
+  rejectUnsentRecords(await readExperimentFile(disk, folder, task), [topic]);
 }
 
 /** Rejects a file where a log directory is required, and an output path inside the source or its symlinked partitions. */

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import { NewerRevisionError, StoredFormat } from '#core/base/stored-format.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import { isWithinLimits } from '#core/lab-api/experiment/check-limits.ts';
 import {
   EXPERIMENT,
@@ -11,10 +12,12 @@ import {
   type MissingReason,
 } from '#core/lab-api/experiment/experiment.ts';
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
 import { type ListSetting, listRecordTopics } from '#core/lab-api/records/list-setting.ts';
 import { countRecordBytes, LIST_BYTES_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
-import { ARCHIVE_FILES } from './entries.ts';
-import type { ExportedList } from './list-file.ts';
+import { findUnsentTopics } from '../scope/sent-records.ts';
+import { ARCHIVE_FILES, toListEntry } from './entries.ts';
+import { type ExportedList, readListFile } from './list-file.ts';
 import { countJsonValues, tryParseJson } from './text-entry.ts';
 
 const FORMAT = new StoredFormat();
@@ -35,12 +38,28 @@ export function formatExperiment(experiment: Experiment): string {
   return `${JSON.stringify({ revision: FORMAT.revision, ...experiment })}\n`;
 }
 
-/** Returns the experiment of the snapshot extracted to `folder`, or undefined if it has no such entry. */
-export function readExperimentFile(disk: Disk, folder: string): ExperimentView | undefined {
+/** Returns the experiment of the snapshot extracted to `folder` with its lists, or undefined if it has no such entry. */
+export async function readExperimentFile(
+  disk: Disk,
+  folder: string,
+  task: YieldingTask,
+): Promise<LoadedExperiment | undefined> {
   const path = `${folder}/${ARCHIVE_FILES.experiment}`;
   const stat = disk.stat(path);
   if (!stat?.isFile) return undefined;
-  return stat.size > FILE_BYTES_MAX ? { missing: 'tooLarge' } : parseExperiment(disk.readFile(path));
+  if (stat.size > FILE_BYTES_MAX) return { missing: 'tooLarge' };
+  const loaded = await loadLists(parseExperiment(disk.readFile(path)), ({ id }) =>
+    readListFile(disk, `${folder}/${toListEntry(id)}`, task).catch((error: unknown) => {
+      if (error instanceof LabError) return [];
+      throw error;
+    }),
+  );
+  if ('missing' in loaded) return loaded;
+  const { experiment, lists } = loaded;
+  if (!experiment.base || experiment.unsentTopics) return loaded;
+  // Version 0.11.0 did not store them with a changed run.
+  const unsentTopics = [...new Set(findUnsentTopics({ ...experiment.base, lists }, loaded))];
+  return { experiment: { ...experiment, unsentTopics }, lists };
 }
 
 /** Validates the contents of the entry, beginning with the cheapest checks. */

@@ -1,17 +1,12 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { LabError } from '#core/lab-api/lab-error.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import type { Story } from '#core/lab-api/views/story-views.ts';
 import { ARCHIVE_FILES, toListEntry } from '#core/snapshot/archive/entries.ts';
 import { readListFile } from '#core/snapshot/archive/list-file.ts';
 import type { ArchiveEvents, VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
-import {
-  type LoadedExperiment,
-  loadLists,
-  readExperimentFile,
-} from '#core/snapshot/archive/stored-experiment.ts';
+import { type LoadedExperiment, readExperimentFile } from '#core/snapshot/archive/stored-experiment.ts';
 import { extractFrames } from '#core/snapshot/capture/packet-capture.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { restoreRecording } from './restore-recording.ts';
@@ -71,14 +66,9 @@ export class OpenedArchive {
 
   /** Returns the experiment, which is validated with its lists at the first call. */
   async readExperiment(task: YieldingTask): Promise<LoadedExperiment> {
-    this.#experiment ??= await loadLists(
-      readExperimentFile(this.#disk, this.folder) ?? { missing: this.view.missingExperiment ?? 'invalid' },
-      ({ id }) =>
-        this.readList(id, task).catch((error: unknown) => {
-          if (error instanceof LabError) return [];
-          throw error;
-        }),
-    );
+    this.#experiment ??= (await readExperimentFile(this.#disk, this.folder, task)) ?? {
+      missing: this.view.missingExperiment ?? 'invalid',
+    };
     return this.#experiment;
   }
 

@@ -485,7 +485,14 @@ test('exports a question or a changed run that sends an unsent pattern only on r
   await play();
   const changed = new ReplayLab(sim);
   await expect(changed.export()).rejects.toThrow('--include-unsent-records');
-  expect(await readText(await changed.export({ unsentRecords: 'final' }))).toContain('PRIVATE');
+  const whole = await changed.export({ unsentRecords: 'final' });
+  expect(await readText(whole)).toContain('PRIVATE');
+
+  // Version 0.11.0 did not store the topics.
+  const entries = await readEntries(whole);
+  const { unsentTopics, ...stored } = JSON.parse(String(entries.get(ENTRY)));
+  writeEntries(whole, entries.set(ENTRY, Buffer.from(JSON.stringify(stored))));
+  await expect(changed.export(await changed.open(whole))).rejects.toThrow('--include-unsent-records');
 });
 
 test('lists which saved runs have steps to run again', async () => {
