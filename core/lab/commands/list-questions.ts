@@ -57,10 +57,13 @@ export async function listQuestions(
     await task.yieldIfDue();
   }
   const { steps } = whole.base?.experiment ?? whole;
+  // An unused edit always has the time of the latest event.
+  const last = steps.findLast(({ call }) => call !== 'producers.setRecords');
   const version = JSON.stringify([
     steps.length,
-    steps.at(-1)?.atMs,
-    listFacts(steps.at(-1)?.outcome ?? NO_OUTCOME),
+    steps.at(-1)?.input,
+    last?.atMs,
+    listFacts(last?.outcome ?? NO_OUTCOME),
   ]);
   return { version, topics, topic, experiment, questions: [...questions.values()] };
 }

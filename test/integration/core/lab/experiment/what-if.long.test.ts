@@ -193,3 +193,13 @@ test('reads only the first questions of a file that has 10,000, and reports the 
     expect.objectContaining({ check: 'itemsSkipped', params: { file: 'story.json', count: 9_980 } }),
   );
 });
+
+test('keeps its answers while a pattern stays unsent and the lab records other events', async () => {
+  const lab = await fenceZombie();
+  const template = { key: null, value: 'ORD-{n}', headers: [] };
+  await lab.press('producers.setRecords', { ...B, records: { template } });
+  const { version } = await listQuestions(lab);
+  await lab.think(1_000);
+  await lab.sim.settle(lab.sim.lab.createTopic('audit', 1));
+  expect((await listQuestions(lab)).version).toBe(version);
+});
