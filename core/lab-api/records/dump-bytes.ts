@@ -75,9 +75,13 @@ function unwrap(wrapper: Fields, isHeader: boolean): Part {
   // A header is not parsed, but quoted. It never has raw data.
   if (isHeader) return { data: text.startsWith('"') && isJson(text) ? toText(text) : text, size };
   const data = json.startsWith('"') && countDataBytes(json) !== Number(size) ? text : json;
-  const isOwnText =
-    size !== null && TEXT_ENCODINGS.includes(encoding) && !(/^[{[]/.test(json) && REWRITTEN_JSON.test(json));
-  const conversion = isOwnText ? undefined : recordMessage('records.dump.encoding', { encoding });
+  const isText = size !== null && TEXT_ENCODINGS.includes(encoding);
+  const [doubtful] = (/^[{[]/.test(json) && REWRITTEN_JSON.exec(json)) || [];
+  const conversion = isText
+    ? doubtful === undefined
+      ? undefined
+      : recordMessage('records.dump.rewritten', { text: doubtful.slice(0, 40) })
+    : recordMessage('records.dump.encoding', { encoding });
   return { data, size, schemaId: get('schemaId'), conversion };
 }
 

@@ -21,7 +21,7 @@ export const recordMessage = defineMessages({
     'A record has no field "{name}". It has a value, and optionally a key, headers, a topic and a partition. To send each element whole, read the file as values.',
   'records.noValue': 'The field "value" is missing. Expected a record such as {example}.',
   'records.dump.changed':
-    'The file does not have the original bytes of {what}{place}: {cause}. Connect Fencepost to the cluster, and save the partition as JSON in Logs. In Redpanda Console, JSON with "Include raw data" also has the bytes of keys and values.',
+    'The file cannot be relied on for the original bytes of {what}{place}: {cause}. Connect Fencepost to the cluster, and save the partition as JSON in Logs. In Redpanda Console, JSON with "Include raw data" also has the bytes of keys and values.',
   'records.dump.key': 'the key',
   'records.dump.value': 'the value',
   'records.dump.header': 'the header {name}',
@@ -29,6 +29,8 @@ export const recordMessage = defineMessages({
   'records.dump.size': 'its size in bytes is {size}, but the file has {count}',
   'records.dump.schema': 'it was decoded with schema ID {schemaId}',
   'records.dump.encoding': 'it was decoded as {encoding} for display',
+  'records.dump.rewritten':
+    'it has {text}, and Redpanda Console quotes long numbers and sorts numbered fields',
   'records.dump.binary': 'it has the character U+FFFD, which replaces bytes that are not text',
   'records.dump.commas': 'it has semicolons, which Redpanda Console writes for commas in a CSV file',
   'records.unclearHeader':
@@ -80,7 +82,7 @@ export const recordMessagesKo: Translation<typeof recordMessage> = {
     '레코드에는 "{name}" 필드가 없습니다. value 필드가 필요하고 key, headers, topic, partition 필드는 선택입니다. 각 요소를 통째로 보내려면 파일을 값으로 읽으세요.',
   'records.noValue': '"value" 필드가 없습니다. {example} 같은 레코드가 필요합니다.',
   'records.dump.changed':
-    '{place}{what}의 원본 바이트가 파일에 없습니다. {cause}. Fencepost를 클러스터에 연결하고 로그 탭에서 파티션을 JSON으로 저장하세요. Redpanda Console에서는 "Include raw data"를 선택해 JSON으로 저장해도 키와 값의 바이트가 남습니다.',
+    '{place}{what}의 원본 바이트를 이 파일에서 확인할 수 없습니다. {cause}. Fencepost를 클러스터에 연결하고 로그 탭에서 파티션을 JSON으로 저장하세요. Redpanda Console에서는 "Include raw data"를 선택해 JSON으로 저장해도 키와 값의 바이트가 남습니다.',
   'records.dump.key': '키',
   'records.dump.value': '값',
   'records.dump.header': '{name} 헤더',
@@ -88,6 +90,8 @@ export const recordMessagesKo: Translation<typeof recordMessage> = {
   'records.dump.size': '원래 크기는 {size}바이트인데 파일에는 {count}바이트가 있습니다',
   'records.dump.schema': 'ID가 {schemaId}인 스키마로 디코딩된 내용입니다',
   'records.dump.encoding': '화면에 표시하려고 {encoding} 형식으로 디코딩한 내용입니다',
+  'records.dump.rewritten':
+    'Redpanda Console은 긴 숫자에 따옴표를 붙이고 이름이 숫자인 필드를 정렬합니다(해당 부분: {text})',
   'records.dump.binary': '텍스트가 아닌 바이트를 대신하는 U+FFFD 문자가 들어 있습니다',
   'records.dump.commas': 'Redpanda Console이 CSV에서 쉼표 대신 쓰는 세미콜론이 들어 있습니다',
   'records.unclearHeader':

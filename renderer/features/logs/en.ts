@@ -54,7 +54,7 @@ export const logsEn = {
     'Showing the first {count, number} records that contain “{text}”. Use a more specific search or choose a topic.',
   'search.incomplete':
     '{count, plural, one {# partition was} other {# partitions were}} not searched completely',
-  'search.firstError': '{count, plural, =1 {} other {First error: }}{reason}',
+  'search.firstError': '{count, plural, =1 {} other {In {partition}: }}{reason}',
   'logs.noMatch': 'No record matches the filter',
   'logs.noMatch.loaded': 'No match among the loaded records. The others have not been searched.',
   'logs.clearFilter': 'Clear the filter',

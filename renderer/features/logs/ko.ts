@@ -52,7 +52,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'search.truncated':
     '“{text}” 검색 결과 중 처음 {count, number}개입니다. 검색어를 좁히거나 토픽을 선택하세요.',
   'search.incomplete': '파티션 {count, number}개는 끝까지 검색하지 못했습니다',
-  'search.firstError': '{count, plural, =1 {} other {첫 번째 오류: }}{reason}',
+  'search.firstError': '{count, plural, =1 {} other {{partition}: }}{reason}',
   'logs.noMatch': '필터와 일치하는 레코드가 없습니다',
   'logs.noMatch.loaded': '불러온 레코드 중에는 일치하는 것이 없습니다. 나머지는 아직 검색하지 않았습니다.',
   'logs.clearFilter': '필터 지우기',

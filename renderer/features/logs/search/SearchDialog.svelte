@@ -120,6 +120,7 @@
           errorDetail={result.failures.map(partitionName).join(', ')}
           text={text.t('search.firstError', {
             count: result.failures.length,
+            partition: partitionName(failure),
             reason: text.format(failure.reason),
           })}
         />
