@@ -22,6 +22,7 @@ import type {
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
+import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import type { WrittenArchive } from '#core/snapshot/archive/write-archive.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
@@ -114,8 +115,8 @@ export async function runExport(args: ExportArguments): Promise<number> {
       const { data } = args;
       if (data === undefined)
         return run(await openClusterInput(platform, await loadClusterSettings(disk, args), task));
-      return withLogDirectory(disk, resolvePath(data), task, async (directory, root) => {
-        if (root !== undefined && isFromSnapshot(args)) await checkSnapshotPartition(root, args, task);
+      return withLogDirectory(disk, resolvePath(data), task, async (directory, root, manifest) => {
+        if (root && manifest) await checkSnapshotPartition(root, manifest, args, task);
         return run(await openDirectoryInput(platform, directory, data, task));
       });
     });
@@ -138,12 +139,17 @@ function isFromSnapshot({ data }: ExportArguments): boolean {
 }
 
 /** Rejects a partition of the log snapshot extracted to `folder`, if it can have records that the user never sent. */
-async function checkSnapshotPartition(folder: string, args: ExportArguments, task: Task): Promise<void> {
+async function checkSnapshotPartition(
+  folder: string,
+  manifest: SnapshotManifest,
+  args: ExportArguments,
+  task: Task,
+): Promise<void> {
   if (args.includeUnsentRecords) return;
   const { readExperimentFile } = await import('#core/snapshot/archive/stored-experiment.ts');
   const { rejectUnsentRecords } = await import('#core/lab/export/unsent-records.ts');
   const { topic } = parsePartitionName(args.partition ?? '') as TopicPartition;
-  rejectUnsentRecords(await readExperimentFile(disk, folder, task), [topic]);
+  rejectUnsentRecords(await readExperimentFile(disk, folder, manifest, task), [topic]);
 }
 
 /** Rejects a file where a log directory is required, and an output path inside the source or its symlinked partitions. */

@@ -8,6 +8,7 @@ import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { ARCHIVE_FILES } from '#core/snapshot/archive/entries.ts';
+import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { CommandError, INTERRUPT_SIGNALS, resolvePath } from './command.ts';
 
@@ -20,7 +21,7 @@ export async function withLogDirectory<T>(
   disk: Disk,
   path: string,
   task: Task,
-  use: (path: string, root?: string) => Promise<T>,
+  use: (path: string, root?: string, manifest?: SnapshotManifest) => Promise<T>,
 ): Promise<T> {
   const isSnapshot = /\.fence$/i.test(path);
   if (!(isSnapshot || isLogArchiveName(path)) || !tryStat(disk, path)?.isFile)
@@ -31,8 +32,9 @@ export async function withLogDirectory<T>(
   const remove = removeOnExit(disk, folder);
   try {
     if (isSnapshot) {
-      await (await import('#core/snapshot/archive/read-archive.ts')).openArchive(archive, folder);
-      return await use(`${folder}/${ARCHIVE_FILES.logs}`, folder);
+      const { openArchive } = await import('#core/snapshot/archive/read-archive.ts');
+      const { manifest } = await openArchive(archive, folder);
+      return await use(`${folder}/${ARCHIVE_FILES.logs}`, folder, manifest);
     }
     const logs = await extractLogs(archive, folder);
     return await use(logs.path, logs.root);

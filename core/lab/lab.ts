@@ -101,6 +101,8 @@ export interface SnapshotCopy extends TemporaryDirectory {
   readonly questions?: StoryText['questions'];
   /** Set if the directory is empty, and the lab is to play an experiment. A copy of a log snapshot runs on one broker. */
   readonly rerun?: RerunPlan | undefined;
+  /** Those of the snapshot's experiment. */
+  readonly unsentTopics?: readonly string[] | undefined;
 }
 
 /** The host services and settings with which a lab starts. */
@@ -235,6 +237,7 @@ export class Lab implements LabContext {
   portFallback: LabView['portFallback'] = null;
   /** Set by the host if this lab plays an experiment. */
   rerun: Rerun | undefined;
+  unsentTopics: readonly string[] | undefined;
   /** The replicas that the topics of that experiment had, by name. */
   readonly placements = new Map<string, readonly (readonly number[])[]>();
   recipes: readonly RecordedRun[] = [];
@@ -314,6 +317,7 @@ export class Lab implements LabContext {
     const lab = new Lab(options, { bus, journal, frames, cluster });
     lab.scope.add(release);
     lab.truncations = truncations;
+    lab.unsentTopics = copy?.unsentTopics;
     if (options.findSocketOwners) lab.scope.add(identifyClients(lab, options.findSocketOwners));
     try {
       await lab.workspaces.clear('demo');
@@ -590,6 +594,7 @@ export class Lab implements LabContext {
     this.removals.clear();
     this.recorder.clear();
     this.rerun = undefined;
+    this.unsentTopics = undefined;
     this.placements.clear();
     this.processes.recordNumbers.clear();
     this.processes.pruneLists();

@@ -193,7 +193,7 @@ const recording = v.object({
   omissions: list(v.picklist(OMISSIONS), OMISSIONS.length),
   /** Version 0.10.0 did not count what the groups received, so its outcomes say nothing about that. */
   countsReceived: v.optional(v.boolean()),
-  /** In a changed run, the topics to which it sends records that the user never sent. They are exported only on request. */
+  /** In a changed run or a copy of one, the topics that get records that the user never sent. They are exported only on request. */
   unsentTopics: v.optional(list(topic, EXPERIMENT_LIMITS.partitions)),
 });
 
@@ -230,4 +230,7 @@ export const MISSING_REASONS = [
 export type MissingReason = (typeof MISSING_REASONS)[number];
 
 /** A source's experiment, or why it has none. */
-export type ExperimentView = { readonly experiment: Experiment } | { readonly missing: MissingReason };
+export type ExperimentView = { readonly experiment: Experiment } | MissingExperiment;
+
+/** Why a source has no experiment. A copy of a changed run still has that run's `unsentTopics` in its logs. */
+export type MissingExperiment = { readonly missing: MissingReason } & Pick<Experiment, 'unsentTopics'>;

@@ -8,6 +8,7 @@ import { addLists } from '../commands/add-lists.ts';
 import { listLeftovers } from '../commands/leftover-notes.ts';
 import { listExportTopics } from '../export/list-topics.ts';
 import { toSnapshotError } from '../export/snapshot-error.ts';
+import { getUnsentTopics } from '../export/unsent-records.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
 import {
   deleteDraft,
@@ -146,7 +147,8 @@ function createCopy(lab: Lab, source: string, control: TaskControl | undefined):
         title,
         description: [description, joinStepNotes(notes)].filter(Boolean).join('\n\n'),
       };
-      return { ...directory, clients, notes, view };
+      const unsentTopics = getUnsentTopics(await lab.opened.get(source).archive?.readExperiment(task));
+      return { ...directory, clients, notes, view, unsentTopics };
     })
     .catch((error: unknown) => {
       throw toSnapshotError(error, (reason) => labMessage('lab.copy.failed', { reason }));

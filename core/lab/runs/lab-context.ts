@@ -37,6 +37,8 @@ export interface LabContext extends SandboxLab {
   readonly recorder: { read(): Experiment };
   /** Set if the lab plays an experiment. */
   readonly rerun: Rerun | undefined;
+  /** Those of the log snapshot that the lab continues, until it is emptied. See `Experiment`. */
+  readonly unsentTopics: readonly string[] | undefined;
   readonly lanes: LaneViews;
   /** Starts another lab with a cluster of its own. */
   readonly startTemporaryLab: (options: TemporaryLabOptions) => Promise<TemporaryLab>;

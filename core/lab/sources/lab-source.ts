@@ -68,12 +68,13 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
       if (fetcher) return { missing: 'remote' };
       const recorded = lab.recorder.read();
       const experiment = addUnusedEdits(lab, recorded);
-      if (experiment.steps.length === 0) return { missing: 'empty' };
+      const { unsentTopics } = lab.rerun?.plan.experiment ?? lab;
+      const unsent = unsentTopics && { unsentTopics };
+      if (experiment.steps.length === 0) return { missing: 'empty', ...unsent };
       // A run with a step of the user's is no longer its base with changes.
       const base = experiment.steps.length === recorded.steps.length ? lab.rerun?.readBase() : undefined;
-      const unsentTopics = lab.rerun?.plan.experiment.unsentTopics;
       return {
-        experiment: { ...experiment, ...(base && { base }), ...(unsentTopics && { unsentTopics }) },
+        experiment: { ...experiment, ...(base && { base }), ...unsent },
         readList: (list) => readList(lab, list),
       };
     },

@@ -2,7 +2,7 @@ import type { Task } from '#core/base/task.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
-import type { MissingReason } from '#core/lab-api/experiment/experiment.ts';
+import type { MissingExperiment } from '#core/lab-api/experiment/experiment.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { labMessage } from '#core/lab-api/texts/lab-messages.ts';
@@ -28,7 +28,7 @@ export interface StoryRequest {
 }
 
 /** A source's experiment, or why it has none. */
-export type SourceExperiment = ScriptSource | { readonly missing: MissingReason };
+export type SourceExperiment = ScriptSource | MissingExperiment;
 
 /**
  * Anything that the window can show: the lab's cluster, a lesson's cluster, a remote cluster, or an opened directory or log snapshot.

@@ -29,7 +29,7 @@ import {
 } from 'valibot';
 import { StoredFormat } from '#core/base/stored-format.ts';
 import { partitionName, TOPIC_NAME } from '#core/base/topic-partition.ts';
-import { MISSING_REASONS } from '#core/lab-api/experiment/experiment.ts';
+import { EXPERIMENT, MISSING_REASONS } from '#core/lab-api/experiment/experiment.ts';
 import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
@@ -139,6 +139,8 @@ const manifestSchema = object({
   scenario: nullable(nameSchema),
   /** Why the snapshot has no `experiment.json`. Older snapshots have neither. A later release can have other reasons. */
   missingExperiment: optional(fallback(picklist(MISSING_REASONS), 'invalid')),
+  /** Without `experiment.json`, that file's field of this name. */
+  unsentTopics: EXPERIMENT.entries.unsentTopics,
 });
 
 /** Format name, version and revision written to every manifest. */

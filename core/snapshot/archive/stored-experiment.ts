@@ -9,7 +9,7 @@ import {
   EXPERIMENT_LIMITS,
   type Experiment,
   type ExperimentView,
-  type MissingReason,
+  type MissingExperiment,
 } from '#core/lab-api/experiment/experiment.ts';
 import { findStepList } from '#core/lab-api/experiment/experiment-clients.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
@@ -18,6 +18,7 @@ import { countRecordBytes, LIST_BYTES_MAX, type ListRecord } from '#core/lab-api
 import { findUnsentTopics } from '../scope/sent-records.ts';
 import { ARCHIVE_FILES, toListEntry } from './entries.ts';
 import { type ExportedList, readListFile } from './list-file.ts';
+import type { SnapshotManifest } from './manifest.ts';
 import { countJsonValues, tryParseJson } from './text-entry.ts';
 
 const FORMAT = new StoredFormat();
@@ -31,22 +32,24 @@ export type LoadedExperiment =
       readonly experiment: Experiment;
       readonly lists: ReadonlyMap<string, ExportedList['records']>;
     }
-  | { readonly missing: MissingReason };
+  | MissingExperiment;
 
 /** Returns the contents of the entry. */
 export function formatExperiment(experiment: Experiment): string {
   return `${JSON.stringify({ revision: FORMAT.revision, ...experiment })}\n`;
 }
 
-/** Returns the experiment of the snapshot extracted to `folder` with its lists, or undefined if it has no such entry. */
+/** Returns the experiment of the snapshot extracted to `folder` with its lists. */
 export async function readExperimentFile(
   disk: Disk,
   folder: string,
+  manifest: Pick<SnapshotManifest, 'missingExperiment' | 'unsentTopics'>,
   task: YieldingTask,
-): Promise<LoadedExperiment | undefined> {
+): Promise<LoadedExperiment> {
   const path = `${folder}/${ARCHIVE_FILES.experiment}`;
   const stat = disk.stat(path);
-  if (!stat?.isFile) return undefined;
+  if (!stat?.isFile)
+    return { missing: manifest.missingExperiment ?? 'older', unsentTopics: manifest.unsentTopics };
   if (stat.size > FILE_BYTES_MAX) return { missing: 'tooLarge' };
   const loaded = await loadLists(parseExperiment(disk.readFile(path)), ({ id }) =>
     readListFile(disk, `${folder}/${toListEntry(id)}`, task).catch((error: unknown) => {

@@ -171,7 +171,10 @@ class ArchiveWriter {
       decided: hasPart(contents.selection, 'logs') ? contents.snapshot.decided : [],
       ...history,
       scenario: scenario?.id ?? null,
-      ...('missing' in experiment && { missingExperiment: experiment.missing }),
+      ...('missing' in experiment && {
+        missingExperiment: experiment.missing,
+        unsentTopics: experiment.unsentTopics,
+      }),
     };
     const stored = { ...manifest, checks: manifest.checks.map(({ messages, ...check }) => check) };
     await this.#addText(ARCHIVE_FILES.manifest, [JSON.stringify(stored, null, 1), '\n']);

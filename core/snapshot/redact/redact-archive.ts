@@ -84,7 +84,7 @@ export async function writeRedactedArchive(
       noteCount,
       scope,
       scenario: null,
-      experiment: experiment && ('missing' in experiment ? experiment : { missing: 'redacted' }),
+      experiment: experiment && { missing: 'missing' in experiment ? experiment.missing : 'redacted' },
       checks: [{ check: 'redacted', outcome: 'note', params: {} }, ...redactChecks(checks)],
       writtenBy,
     });

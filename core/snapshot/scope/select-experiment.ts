@@ -47,8 +47,8 @@ export function selectExperiment(
   history: SnapshotHistory | null,
   { scope, finalKeys }: Pick<Export, 'scope' | 'finalKeys'>,
 ): ExperimentView {
-  if ('missing' in view) return view;
   const { selection } = selected;
+  if ('missing' in view) return { ...view, unsentTopics: selectNames(view.unsentTopics, selected) };
   if (history === null || !hasPart(selection, 'logs') || !hasPart(selection, 'timeline'))
     return { missing: 'unexported' };
   const exported = { ...selected, history, scope, finalKeys };
@@ -64,6 +64,10 @@ export function selectExperiment(
   const parse = (each: Experiment) => parseExperiment(Buffer.from(formatExperiment(each)));
   const whole = kept && parse({ ...experiment, base: kept });
   return whole && 'experiment' in whole ? whole : parse(experiment);
+}
+
+function selectNames(topics: readonly string[] | undefined, { choice }: ResolvedSelection) {
+  return topics?.filter((topic) => choice.selected.some(({ name }) => name === topic));
 }
 
 /** Returns the exported part of a run's base, or undefined if that has none of the changes. */
@@ -144,7 +148,7 @@ class StepSelector {
       this.#experiment.omissions.filter((each) => !filter?.start || isRelevant(each)),
     );
     if (isPartial) omissions.add('unexported');
-    const unsentTopics = this.#experiment.unsentTopics?.filter((name) => listTopics(steps).includes(name));
+    const unsentTopics = selectNames(this.#experiment.unsentTopics, this.#export);
     return { ...this.#experiment, transactionVersion, steps, omissions: [...omissions], unsentTopics };
   }
 

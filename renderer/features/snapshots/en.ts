@@ -189,7 +189,7 @@ export const snapshotsEn = {
   'export.summary':
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}{omitted, plural, =0 {} one { (1 note left out)} other { (# notes left out)}}{hasDescription, select, true {, a description} other {}}',
   'export.unsentRecords':
-    'Include unsent records, as for an exercise: {records, plural, =0 {} one {# record of your lists} other {# records of your lists}}{records, plural, =0 {} other {{patterns, plural, =0 {} other { and }}}}{patterns, plural, =0 {} one {# pattern} other {# patterns}} that no step in this file sends',
+    '{isNeeded, select, true {Include those records, and also} other {Include unsent records, as for an exercise:}} {records, plural, =0 {} one {# record of your lists} other {# records of your lists}}{records, plural, =0 {} other {{patterns, plural, =0 {} other { and }}}}{patterns, plural, =0 {} one {# pattern} other {# patterns}} that no step in this file sends',
   'export.unsentRecords.shown': 'Include the unsent records that this file shows',
   'export.unsentRecords.needed':
     'This changed run sends records that the original run never sent. To export it, include the unsent records or turn on redaction.',

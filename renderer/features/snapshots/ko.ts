@@ -183,7 +183,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.summary':
     '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}{omitted, plural, =0 {} other { (메모 #개 제외)}}{hasDescription, select, true {, 설명 포함} other {}}',
   'export.unsentRecords':
-    '보내지 않은 레코드도 담기(실습 과제용): 이 파일의 단계에서 보내지 않은 {records, plural, =0 {} other {목록 레코드 #개{patterns, plural, =0 {} other {와 }}}}{patterns, plural, =0 {} other {패턴 #개}}',
+    '{isNeeded, select, true {그 레코드와 함께 다음도 담기} other {보내지 않은 레코드도 담기(실습 과제용)}}: 이 파일의 단계에서 보내지 않은 {records, plural, =0 {} other {목록 레코드 #개{patterns, plural, =0 {} other {와 }}}}{patterns, plural, =0 {} other {패턴 #개}}',
   'export.unsentRecords.shown': '보내지 않은 레코드 중 이 파일에 표시되는 것도 담기',
   'export.unsentRecords.needed':
     '변경한 이 실행은 원래 실행에서 보낸 적 없는 레코드를 보냅니다. 내보내려면 보내지 않은 레코드도 담거나 마스킹을 켜세요.',

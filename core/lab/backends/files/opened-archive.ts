@@ -20,6 +20,7 @@ export class OpenedArchive {
   /** The stored story, or null if there is no valid one. */
   readonly story: Story | null;
   readonly #disk: Disk;
+  readonly #manifest: VerifiedArchive['manifest'];
   readonly #events: ArchiveEvents;
   #experiment: LoadedExperiment | undefined;
 
@@ -34,6 +35,7 @@ export class OpenedArchive {
   ) {
     this.#disk = disk;
     this.#events = events;
+    this.#manifest = manifest;
     const hasExperiment = disk.stat(`${folder}/${ARCHIVE_FILES.experiment}`)?.isFile;
     this.folder = folder;
     this.story = story;
@@ -66,9 +68,7 @@ export class OpenedArchive {
 
   /** Returns the experiment, which is validated with its lists at the first call. */
   async readExperiment(task: YieldingTask): Promise<LoadedExperiment> {
-    this.#experiment ??= (await readExperimentFile(this.#disk, this.folder, task)) ?? {
-      missing: this.view.missingExperiment ?? 'invalid',
-    };
+    this.#experiment ??= await readExperimentFile(this.#disk, this.folder, this.#manifest, task);
     return this.#experiment;
   }
 

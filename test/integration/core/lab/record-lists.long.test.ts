@@ -13,15 +13,18 @@ import { LabClient } from '#core/lab-api/client.ts';
 import { readRecords } from '#core/lab-api/records/read-records.ts';
 import { LIST_BYTES_MAX, LIST_RECORDS_MAX, type ListRecord } from '#core/lab-api/records/record-list.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { deleteRecords } from '../../../support/lab/delete-records.ts';
 import { EVERYTHING, ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { type Call, setList } from '../../../support/lab/set-list.ts';
+import { startShop } from '../../../support/lab/shop-lab.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 import { readEntries, setLines, writeEntries } from '../../../support/snapshot/edit-archive.ts';
+import { runCli } from '../../../support/system/cli.ts';
 import { copyRecursively, createTestDirectory, removeRecursively } from '../../../support/system/files.ts';
 
 const WAIT = { timeout: 60_000 };
@@ -642,4 +645,45 @@ test('lets no instance skip a record that an edit has changed', async () => {
   for (const name of ['send', 'send'] as const) await press(`producers.${name}`, B);
   await setList(call, 'A', ORDERS.with(1, { key: 'fixed', value: 'v', headers: [] }), { position: 1 });
   expect(await listNext(call)).toEqual(['fixed', 'fixed']);
+});
+
+test('stops the export of a changed run’s unsent records in its copy, and in that copy’s saved run', async () => {
+  const lab = await startShop();
+  await lab.press('producers.send', A);
+  const path = await new ReplayLab(lab.sim).export({ unsentRecords: 'all' });
+  const entries = await readEntries(path);
+  const marked = { ...JSON.parse(String(entries.get('experiment.json'))), unsentTopics: ['shop.orders'] };
+  writeEntries(path, entries.set('experiment.json', Buffer.from(JSON.stringify(marked))));
+  const out = join(createFolder(), 'out.fence');
+  const { running, call, continueFrom } = await connect(createFolder());
+  const exportAll = (source?: string) =>
+    call('snapshots.export', { ...EVERYTHING, source, path: out, format: 'fence', scenario: null });
+
+  for (const hasStep of [false, true]) {
+    await continueFrom(path);
+    const key = toVisitDraftKey('lab', running.lab.startedAtMs);
+    const text = { title: 'Copy', description: '', notes: [] };
+    await call('snapshots.saveDraft', { ...text, key, editedAtMs: 1, isExported: false });
+    if (hasStep) await call('topics.create', { topic: 'audit', partitions: 1 });
+    await expect(exportAll()).rejects.toThrow('--include-unsent-records');
+    await call('snapshots.discardCopy', {});
+    const saved = requireNonNull((await call('snapshots.listSavedRuns', null)).runs[0], 'a saved run').path;
+    const { archiveId } = await call('snapshots.open', { path: saved, upload: null });
+    await expect(exportAll(archiveId)).rejects.toThrow('--include-unsent-records');
+    const { err } = await runCli(
+      'export',
+      saved,
+      '--partition',
+      'shop.orders-0',
+      '--format',
+      'csv',
+      '--out',
+      `${out}.csv`,
+    );
+    expect(err).toContain('--include-unsent-records');
+  }
+  await continueFrom(path);
+  await call('lab.reset', { includeProgress: false });
+  await call('topics.create', { topic: 'shop.orders', partitions: 1 });
+  await exportAll();
 });
