@@ -8,7 +8,9 @@ beforeEach(() => {
   messageOptions.isStrict = true;
 });
 
-aroundEach(async (runTest) => {
+aroundEach(async (runTest, { task }) => {
+  // Tests that run side by side cannot be told apart, so what they leave lasts until the file ends.
+  if (task.concurrent) return runTest();
   // A `beforeAll` hook has started something such as a lab. What the test starts can belong to that, and so lasts until the file ends.
   const isShared = hasLeftovers();
   await runTest();
