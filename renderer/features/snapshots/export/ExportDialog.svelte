@@ -179,7 +179,7 @@
             <input type="checkbox" bind:checked={snapshots.hasUnsentRecords}>
             {isCounted
               ? t('export.unsentRecords', {
-                  isNeeded: plan.needsUnsentRecords,
+                  isNeeded: String(plan.needsUnsentRecords),
                   records: plan.unsentRecordCount,
                   patterns: plan.unsentPatternCount,
                 })
