@@ -45,10 +45,19 @@ export function selectExperiment(
   view: ExperimentView,
   selected: ResolvedSelection,
   history: SnapshotHistory | null,
-  { scope, finalKeys }: Pick<Export, 'scope' | 'finalKeys'>,
+  options: Pick<Export, 'scope' | 'finalKeys'>,
 ): ExperimentView {
+  const kept = selectSteps(view, selected, history, options);
+  const { unsentTopics } = 'missing' in view ? view : view.experiment;
+  // The logs have those records whether or not the file has the steps.
+  return 'missing' in kept ? { ...kept, unsentTopics: selectNames(unsentTopics, selected) } : kept;
+}
+
+function selectSteps(
+  ...[view, selected, history, { scope, finalKeys }]: Parameters<typeof selectExperiment>
+): ExperimentView {
+  if ('missing' in view) return view;
   const { selection } = selected;
-  if ('missing' in view) return { ...view, unsentTopics: selectNames(view.unsentTopics, selected) };
   if (history === null || !hasPart(selection, 'logs') || !hasPart(selection, 'timeline'))
     return { missing: 'unexported' };
   const exported = { ...selected, history, scope, finalKeys };

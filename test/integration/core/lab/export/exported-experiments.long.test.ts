@@ -493,6 +493,17 @@ test('exports a question or a changed run that sends an unsent pattern only on r
   const { unsentTopics, ...stored } = JSON.parse(String(entries.get(ENTRY)));
   writeEntries(whole, entries.set(ENTRY, Buffer.from(JSON.stringify(stored))));
   await expect(changed.export(await changed.open(whole))).rejects.toThrow('--include-unsent-records');
+
+  // The saved run has the same logs if its steps are too large to be stored.
+  const headers = Array(70).fill({ key: 'trace', value: 'x'.repeat(65_000) });
+  for (const name of ['first', 'second']) {
+    const records = { template: { ...toOrder(name), headers } };
+    await changed.call('producers.setRecords', { process, records });
+    await changed.call('producers.send', { process }).catch(() => undefined);
+  }
+  const saved = await changed.open(await changed.export({ unsentRecords: 'all' }));
+  expect(await changed.call('experiments.read', saved)).toMatchObject({ missing: 'tooLarge' });
+  await expect(changed.export(saved)).rejects.toThrow('--include-unsent-records');
 });
 
 test('lists which saved runs have steps to run again', async () => {
